@@ -12,6 +12,7 @@ use std::sync::Arc;
 use super::rendered::{Part, Rendered};
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet};
+use crate::render::ancestors;
 use crate::rule::Rule;
 use crate::source::{FilePurpose, ProjectFiles};
 
@@ -110,11 +111,10 @@ impl Evidence<'_, '_> {
 
     /// Whether it is in a skeleton that people or generators copy. The templates of a chart are not.
     fn is_skeleton(&self) -> bool {
-        let chart = repository::parents(self.path)
-            .find(|directory| self.triage.charts.contains(*directory));
-        let directory = chart
-            .or(repository::parents(self.path).next_back())
-            .unwrap_or_default();
+        let chart = ancestors(self.path)
+            .filter(|directory| self.triage.charts.contains(*directory))
+            .last();
+        let directory = chart.or(ancestors(self.path).nth(1)).unwrap_or_default();
         self.part.is_none_or(|part| part.unit.owner.is_none())
             && directory.split('/').any(|name| {
                 is_listed(

@@ -35,6 +35,7 @@ pub(crate) use cache::Memo;
 pub use cache::RenderCache;
 pub use chart_findings::{ChartInfo, RENDER_FAILED};
 pub use local_chart::ValuesFile;
+pub(crate) use paths::ancestors;
 pub use repositories::Repositories;
 pub use resource::{Resource, Resources};
 pub use roots::{Candidate, Root, Start};

@@ -20,7 +20,7 @@ pub(super) fn split(path: &str) -> (&str, &str) {
 }
 
 /// The path and the directories above it, innermost first.
-pub(super) fn ancestors(path: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn ancestors(path: &str) -> impl Iterator<Item = &str> {
     iter::successors(Some(path), |path| (!path.is_empty()).then(|| split(path).0))
 }
 

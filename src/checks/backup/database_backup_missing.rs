@@ -42,7 +42,7 @@ pub(crate) fn check(context: &SetContext) {
             .of_names(std::iter::once(&*object.name), namespace)
             .or_else(|| coverage.of_namespace(namespace))
             .or(longhorn.map(|(job, _)| job).filter(|_| {
-                // Longhorn makes itself the default class.
+                // Longhorn's chart makes it the default class (`persistence.defaultClass`).
                 object
                     .root
                     .text_at("/spec/storage/storageClass")

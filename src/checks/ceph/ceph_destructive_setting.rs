@@ -17,7 +17,7 @@ pub(crate) fn check(context: &ObjectContext) {
     for resource in resources(object) {
         match resource.kind {
             "CephCluster" => check_cluster(context, &resource),
-            // Rook treats this older field like the newer one.
+            // Rook treats this older field like `preserveFilesystemOnDelete`; see "CephFilesystem CRD" in its documentation.
             "CephFilesystem" if !resource.spec.is_true("preservePoolsOnDelete") => {
                 let found = unpreserved(context, &resource, "preserveFilesystemOnDelete");
                 if let Some(found) = found {

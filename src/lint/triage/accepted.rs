@@ -1,9 +1,9 @@
 //! Recognises warnings that are true, but that the maintainers of a repository would not act on.
 
-use super::repository::parents;
 use super::{Evidence, has_word, is_listed};
 use crate::manifest::graph::Axis;
 use crate::manifest::{Object, Workload};
+use crate::render::ancestors;
 use crate::source::{ProjectFiles, ScriptUse};
 
 impl<'t> Evidence<'_, 't> {
@@ -35,10 +35,12 @@ impl<'t> Evidence<'_, 't> {
             .iter()
             .any(|listed| listed == case)
             || is_stand_in
-            || self.is_in_foreign_chart() || self.is_skeleton() || self.is_not_deployed() || self.triage.has_local_storage && self.is_of("rwo-volume-rolling-update") && case == "hangs"
-|| self.is_of("resources") && has_word(self.path, "qa sandbox") || self.file.discusses_backups && self.is_of("database-backup-missing volume-backup-missing") || self.is_for_local_cluster() || self.triage.is_scripted(ScriptUse::Develops, self.path)
-// Flux or Argo CD can restore it, because they read another server. `gitops-source-in-cluster` reports the rest.
-|| self.is_of("forge-in-cluster") && self.rendered.has_releases
+            || self.is_in_foreign_chart()
+            || self.is_skeleton()
+            || self.is_not_deployed()
+            || self.is_for_local_cluster()
+            || self.triage.is_scripted(ScriptUse::Develops, self.path)
+            || self.is_harmless_here(case)
             || self.is_explained()
             || self.is_about_tool()
             || self
@@ -61,29 +63,34 @@ impl<'t> Evidence<'_, 't> {
                 && has_word(self.path, "ci ephemeral preview restore stage staging")
     }
 
+    /// Whether the surroundings remove the risk that this rule warns about.
+    fn is_harmless_here(&self, case: &str) -> bool {
+        match &*self.rule.id {
+            "database-backup-missing" | "volume-backup-missing" => self.file.discusses_backups,
+            // If Flux or Argo CD depends on this server, `gitops-source-in-cluster` reports it.
+            "forge-in-cluster" => self.rendered.has_releases,
+            "rwo-volume-rolling-update" => case == "hangs" && self.triage.has_local_storage,
+            _ => self.is_of("resources") && has_word(self.path, "qa sandbox"),
+        }
+    }
+
     /// Whether it is in a chart that is deprecated, or that another project maintains.
     fn is_in_foreign_chart(&self) -> bool {
         let is_copy = |directory: &str| {
             let parent = directory
                 .rsplit_once("charts/")
                 .map(|(parent, _)| parent.trim_end_matches('/'));
-            let metadata = || {
-                self.rendered
-                    .project
-                    .text(&format!("{directory}/Chart.yaml"))
-            };
+
             (self.rendered.has_releases
                 || parent.is_some_and(|parent| self.triage.charts.contains(parent)))
-                && metadata().is_some_and(|text| {
-                    text.contains("\nmaintainers:") && self.triage.is_foreign(&text)
-                })
+                && self.triage.foreign.contains(directory)
         };
         self.part.is_some_and(|part| part.unit.owner.is_none())
-            && parents(self.path)
+            && ancestors(self.path)
                 .any(|directory| self.triage.unmaintained.contains(directory) || is_copy(directory))
     }
 
-    /// Whether the manifests lie next to the configuration of a kind cluster, and nothing else deploys them.
+    /// Whether the manifests are next to the configuration of a kind cluster, and nothing else deploys them.
     fn is_for_local_cluster(&self) -> bool {
         let has_kind = |directory: &str| {
             ["kind-cluster", "kind-config"].iter().any(|name| {
@@ -96,7 +103,9 @@ impl<'t> Evidence<'_, 't> {
         self.part.is_none_or(|part| {
             part.unit.owner.is_none() && !part.starts_at_chart && !part.file.contains("prod")
         }) && !self.path.contains("prod")
-            && parents(self.path).skip(1).any(has_kind)
+            && ancestors(self.path)
+                .skip(1)
+                .any(|directory| !directory.is_empty() && has_kind(directory))
     }
 
     /// Whether Flux or Argo CD deploys much of the repository, but not this object.

@@ -6,6 +6,7 @@ use std::sync::{Arc, OnceLock};
 use rustc_hash::FxHashSet;
 
 use super::{has_word, is_listed, words};
+use crate::render::ancestors;
 use crate::source::{Discovery, Project, ProjectFiles, ScriptUse, Scripts};
 use crate::value::path;
 use crate::yaml::Tree;
@@ -23,6 +24,8 @@ pub(in crate::lint) struct Triage {
     pub(super) overridden: BTreeSet<String>,
     /// The charts that are marked `deprecated`, or copied from another project.
     pub(super) unmaintained: BTreeSet<Arc<str>>,
+    /// The charts that list maintainers, and never mention this repository.
+    pub(super) foreign: BTreeSet<Arc<str>>,
     /// Whether a pipeline or a build tool replaces the images that the repository builds.
     pub(super) sets_images: bool,
     /// Whether the README describes a cluster whose volumes are directories on its node.
@@ -65,7 +68,7 @@ impl Triage {
         let above: BTreeSet<_> = discovery
             .charts
             .iter()
-            .flat_map(|chart| parents(chart))
+            .flat_map(|chart| ancestors(chart))
             .collect();
         let with_tool: BTreeSet<_> = above
             .into_iter()
@@ -80,9 +83,12 @@ impl Triage {
             if is_copy || metadata.contains("\ndeprecated: true") {
                 triage.unmaintained.insert(chart.clone());
             }
+            if metadata.contains("\nmaintainers:") && triage.is_foreign(&metadata) {
+                triage.foreign.insert(chart.clone());
+            }
             let has_layer = names(project, chart)
                 .any(|name| name.starts_with("values") && has_word(&name, "prd prod production"));
-            if has_layer || parents(chart).any(|directory| with_tool.contains(directory)) {
+            if has_layer || ancestors(chart).any(|directory| with_tool.contains(directory)) {
                 triage.overridden.insert(chart.to_string());
             }
             let targets = metadata
@@ -210,11 +216,6 @@ const MAX_VALUE_PATH: usize = 100;
 const COMMON_WORDS: &str = "app apps argo argocd bootstrap chart charts cloud cluster clusters config configs controller csi deploy \
     deployment deployments dev driver fleet flux git gitops helm home homelab infra infrastructure k3s k8s kube kubernetes kustomize \
     lab labs manifest manifests open operator ops org platform project services sigs stack system the";
-
-/// The directories above a path, from the root down.
-pub(super) fn parents(path: &str) -> impl DoubleEndedIterator<Item = &str> {
-    std::iter::once("").chain(path.match_indices('/').map(|(end, _)| &path[..end]))
-}
 
 fn names(project: &Project, directory: &str) -> impl Iterator<Item = String> {
     project
