@@ -1,6 +1,7 @@
 //! The first pass over the files, which finds CRDs and Flux and Argo CD objects. A CRD applies to all sets, except one under
 //! `crds/` of a chart.
 
+use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -11,8 +12,10 @@ use super::cache::{ResultCache, definitions};
 use super::rendered::Rendered;
 use crate::render::Resource;
 use crate::schema::CustomKinds;
+use crate::source::ProjectFiles;
 use crate::source::{Source, SourceKind};
 use crate::span::SourceId;
+use crate::value::path;
 use crate::yaml::Tree;
 
 /// How many bytes of text are cached until their set is checked. The rest is read again, to bound memory.
@@ -64,6 +67,18 @@ impl DefinitionScan {
             .collect::<Vec<_>>()
             .into_iter()
             .for_each(|defined| kinds.merge(defined));
+        // A chart can install an operator as a dependency.
+        let charts: BTreeSet<_> = parts
+            .iter()
+            .filter(|part| part.unit.rendering.chart.is_some())
+            .filter_map(|part| part.unit.rendering.directory.as_deref())
+            .collect();
+        for text in charts
+            .into_iter()
+            .filter_map(|chart| rendered.project.text(&path::join(chart, "Chart.yaml")?))
+        {
+            kinds.add(&Tree::from_yaml(&text));
+        }
         for (reading, id) in readings.into_iter().zip(0..) {
             // A patch might have changed the definition.
             if rendered.consumed.get(&SourceId(id)) != Some(&true) {

@@ -43,6 +43,8 @@ pub struct CustomKinds {
     declared: FxHashSet<(String, String)>,
     /// The operators that are installed from charts, with the oldest version that each installation allows.
     installed: FxHashSet<(&'static str, Version)>,
+    /// The API versions of APIServices, whose kinds need no CRD.
+    aggregated: FxHashSet<String>,
 }
 
 /// One version of a kind in one CRD.
@@ -74,11 +76,12 @@ impl PartialEq for CustomKind {
 }
 
 impl CustomKinds {
-    /// Returns whether the text might contain a CRD, a mutating webhook or an operator release, without parsing it.
+    /// Returns whether the text might contain a CRD, an APIService, a mutating webhook or an operator release, without parsing it.
     #[must_use]
     pub fn may_be_in(text: &str) -> bool {
         contains!(text, "CustomResourceDefinition")
             || contains!(text, WEBHOOK)
+            || contains!(text, "APIService")
             || installed::might_be_in(text)
     }
 
@@ -139,6 +142,12 @@ impl CustomKinds {
         said.all(|other| other.is_some()).then_some(first)
     }
 
+    /// Returns whether an APIService serves this `group/version`.
+    #[must_use]
+    pub fn is_aggregated(&self, api_version: &str) -> bool {
+        self.aggregated.contains(api_version)
+    }
+
     /// Adds the CRDs of a parsed text.
     pub fn add(&mut self, tree: &Tree) {
         for document in tree.documents() {
@@ -151,6 +160,13 @@ impl CustomKinds {
         for object in document.root().into_iter().flat_map(objects) {
             self.installed.extend(installed::releases(object));
             self.declared.extend(declared_kind(object));
+            if object.has_text("kind", "APIService") {
+                self.aggregated.insert(format!(
+                    "{}/{}",
+                    object.text_or_empty("/spec/group"),
+                    object.text_or_empty("/spec/version")
+                ));
+            }
         }
         for (name, version) in versions(document) {
             self.add_kind(Arc::new(CustomKind {
@@ -168,6 +184,7 @@ impl CustomKinds {
         self.completed.extend(others.completed);
         self.declared.extend(others.declared);
         self.installed.extend(others.installed);
+        self.aggregated.extend(others.aggregated);
         others
             .kinds
             .into_values()

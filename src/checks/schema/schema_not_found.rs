@@ -108,6 +108,9 @@ fn mistake<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
 fn undefined<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
     let object = context.object;
     let (api, name) = (&object.api_version, &object.kind);
+    if context.custom.is_aggregated(api) {
+        return None;
+    }
     let (field, help) = match context.defines_in(object) {
         Some(version) => ("apiVersion", format!("set `apiVersion: {version}`")),
         None => {

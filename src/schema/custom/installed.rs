@@ -46,10 +46,11 @@ pub(super) fn might_be_in(text: &str) -> bool {
 
 /// Returns each operator that the object installs, with the oldest version that it allows.
 pub(super) fn releases(object: Node<'_>) -> Vec<(&'static str, Version)> {
-    let (Some(kind), Some(spec)) = (object.get("kind"), object.get("spec")) else {
-        return Vec::new();
-    };
-    let charts = match &*kind.text() {
+    let (kind, spec) = (
+        object.text_or_empty("kind"),
+        object.get("spec").unwrap_or(object),
+    );
+    let charts = match &*kind {
         "FluxInstance" => return vec![("Flux", lower_bound(spec.at("/distribution/version")))],
         // With this value, later releases still serve the removed version.
         _ if spec.raw().contains("unsafeServeV1Beta1") => return vec![("External Secrets", ANY)],
@@ -61,6 +62,11 @@ pub(super) fn releases(object: Node<'_>) -> Vec<(&'static str, Version)> {
             return vec![("Flux", lower_bound(spec.at("/ref/tag")))];
         }
         "HelmRelease" => vec![(spec.at("/chart/spec/chart"), spec.at("/chart/spec/version"))],
+        // A `Chart.yaml`.
+        "" => object
+            .items_at("dependencies")
+            .map(|it| (it.get("name"), it.get("version")))
+            .collect(),
         "HelmChart" => vec![(spec.get("chart"), spec.get("version"))],
         "OCIRepository" => vec![(
             spec.get("url"),

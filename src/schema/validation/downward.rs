@@ -3,17 +3,23 @@
 
 use super::read::{is_filled, quantity, text};
 use super::validator::Validator;
+use crate::schema::table::is_gate_enabled;
 use crate::value::{Grammar, Quantity};
 use crate::yaml::Node;
 
 /// Validates `valueFrom`.
 pub(super) fn env_var_source<'t>(validator: &mut Validator<'t>, from: Node<'t>) {
-    let mut sources = from.each_of([
-        "fieldRef",
-        "resourceFieldRef",
-        "configMapKeyRef",
-        "secretKeyRef",
-    ]);
+    let file = from
+        .get("fileKeyRef")
+        .filter(|_| is_gate_enabled("EnvFiles", validator.minor));
+    let mut sources = from
+        .each_of([
+            "fieldRef",
+            "resourceFieldRef",
+            "configMapKeyRef",
+            "secretKeyRef",
+        ])
+        .chain(file);
     if sources.next().is_none() {
         validator.invalid(from, "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`");
     }
