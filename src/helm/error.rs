@@ -45,6 +45,8 @@ pub enum ErrorKind {
     Output,
     /// Rendering takes too much time or memory. Helm itself might succeed.
     Limit,
+    /// An archive is a pointer of Git LFS, not the file itself.
+    LfsPointer,
 }
 
 impl Error {

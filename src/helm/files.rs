@@ -8,6 +8,7 @@ use super::template::{self, SyntaxError, Template};
 use super::{Error, ErrorKind, FileSpan};
 use crate::source::ProjectFiles;
 use crate::span::Span;
+use crate::value::path::base_name;
 
 /// Helm's limit for an unpacked chart.
 const MAX_BYTES: usize = 100 << 20;
@@ -17,6 +18,9 @@ const MAX_FILE_BYTES: usize = 5 << 20;
 const ENTRY_BYTES: usize = 4096;
 /// Upper limit for nested directories. A link can form a loop.
 const MAX_DEPTH: usize = 32;
+
+/// The start of a pointer file: <https://github.com/git-lfs/git-lfs/blob/main/docs/spec.md>.
+const LFS_POINTER: &[u8] = b"version https://git-lfs.";
 
 /// A file of a loaded chart.
 #[derive(Debug)]
@@ -89,6 +93,13 @@ impl<'f> Reader<'f> {
     }
 
     pub(super) fn unpack(&mut self, path: &str, bytes: &[u8]) -> Result<Contents, Error> {
+        if bytes.starts_with(LFS_POINTER) {
+            let message = format!(
+                "`{}` is a Git LFS pointer; run `git lfs pull`",
+                base_name(path)
+            );
+            return Err(Error::new(ErrorKind::LfsPointer, message, None));
+        }
         let invalid = |error: io::Error| {
             Error::new(
                 ErrorKind::Chart,

@@ -256,6 +256,7 @@ fn depends_on_unknown(
         !scalar.text().is_empty() && !matches!(scalar.key_text().as_deref(), Some("name" | "kind"))
     });
     let looks_elsewhere = rule.id.ends_with("-not-found")
+        || rule.id.ends_with("-undeclared")
         || rule.id.contains("selector")
         || rule.id.starts_with("database-")
         || !violation.labels.is_empty();
@@ -276,6 +277,7 @@ fn is_left_blank(text: &MappedText<'_>, chart: &ChartInfo, rule: &Rule, node: No
                 && field.as_i64().is_none()
                 && field.id() == node.id()
             || value.ends_with([':', '-', '.'])
+            || has_empty_segment(text, *field)
             || ["/:", "-.", ".."].iter().any(|seam| value.contains(seam))
     };
     let is_from_value = |field: Node<'_>| {
@@ -312,6 +314,25 @@ fn is_left_blank(text: &MappedText<'_>, chart: &ChartInfo, rule: &Rule, node: No
         .chain(node.entries_and_nulls())
         .filter(|field| field.kind() == Kind::Scalar);
     is_about_content && fields.filter(has_hole).any(is_from_value)
+}
+
+/// Whether an image has `//`, because a value between two slashes of the template is empty.
+fn has_empty_segment(text: &MappedText<'_>, field: Node<'_>) -> bool {
+    let at = field
+        .raw()
+        .find("//")
+        .filter(|_| !field.raw().contains("://"));
+    let links = at.map(|at| text.links(Span::new(at, at + 2).after(field.span().start)));
+    links.is_some_and(|links| {
+        links.first().is_some_and(|link| {
+            let mistake = if link.role == OriginRole::Value {
+                "/"
+            } else {
+                "//"
+            };
+            !text.written(link.location).contains(mistake)
+        })
+    })
 }
 
 fn empty_resources(text: &MappedText<'_>, chart: &ChartInfo) -> Violation {

@@ -284,6 +284,9 @@ impl Job<'_> {
     }
 
     fn chart_error(&mut self, error: &helm::Error, install: &Install) -> Stop {
+        if error.kind == ErrorKind::LfsPointer {
+            return Stop::Gap(install.origin, error.message.clone());
+        }
         let has_variables = install.release.name.contains("${")
             || install
                 .inline

@@ -124,7 +124,7 @@ fn served_apis(minor: u8) -> &'static BTreeSet<String> {
 pub(super) fn is_gap(error: &helm::Error) -> bool {
     matches!(
         error.kind,
-        ErrorKind::KubeVersion | ErrorKind::Limit | ErrorKind::NeedsCluster
+        ErrorKind::KubeVersion | ErrorKind::Limit | ErrorKind::LfsPointer | ErrorKind::NeedsCluster
     )
 }
 

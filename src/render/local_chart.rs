@@ -150,6 +150,10 @@ impl Renderer<'_> {
         let expects_values = is_deployed
             || is_gitops
             || !tests.is_empty()
+            || self
+                .files
+                .read(&paths::below(directory, "values.yaml"))
+                .is_ok_and(|bytes| bytes.trim_ascii().is_empty())
             || names(directory).any(is_layer)
             || paths::ancestors(directory)
                 .flat_map(names)

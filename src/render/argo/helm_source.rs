@@ -187,7 +187,10 @@ impl Files<'_> {
         if entry.text().contains("://") {
             return Err(Stop::Gap(
                 entry.origin,
-                format!("{} reads values from a URL", self.app.title()),
+                format!(
+                    "{} reads values from a URL or through a plugin",
+                    self.app.title()
+                ),
             ));
         }
         let referenced = entry

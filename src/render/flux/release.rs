@@ -121,7 +121,11 @@ fn find_chart(
     } else {
         let checkout = super::checkout(job, template)?;
         let chart = paths::below(&checkout.root, name.text());
-        if !chart.is_empty() && !paths::exists(job.files, &chart) {
+        // A directory of this project can have the same name as a chart in another repository.
+        let is_namesake = !checkout.is_certain
+            && !chart.ends_with(".tgz")
+            && !paths::exists(job.files, &paths::below(&chart, "Chart.yaml"));
+        if is_namesake || !chart.is_empty() && !paths::exists(job.files, &chart) {
             return Err(job.missing_path(
                 name,
                 owner,
