@@ -28,7 +28,7 @@ impl ValuesSchema {
         let options = jsonschema::options_for::<Nodes>()
             .offline()
             .with_pattern_options(jsonschema::PatternOptions::regex());
-        let validator = match options.build(&schema) {
+        let validator = match options.build(&with_encoded_references(&schema)) {
             Ok(validator) => Some(validator),
             Err(error) if matches!(error.kind(), ValidationErrorKind::Format { .. }) => None,
             Err(error) => return Err(error.masked().to_string()),
@@ -149,5 +149,21 @@ fn keep_local_references(schema: &mut Value, is_root: bool) {
             .iter_mut()
             .for_each(|item| keep_local_references(item, false)),
         _ => {}
+    }
+}
+
+/// Helm accepts `#/$defs/zones[0]`, although RFC 3986 allows no brackets in a fragment.
+fn with_encoded_references(schema: &Value) -> Value {
+    let field = |(key, inner): (&String, &Value)| {
+        let encoded = match inner.as_str().filter(|_| key == "$ref") {
+            Some(reference) => reference.replace('[', "%5B").replace(']', "%5D").into(),
+            None => with_encoded_references(inner),
+        };
+        (key.clone(), encoded)
+    };
+    match schema {
+        Value::Object(object) => object.iter().map(field).collect(),
+        Value::Array(items) => items.iter().map(with_encoded_references).collect(),
+        other => other.clone(),
     }
 }
