@@ -42,7 +42,8 @@ fn evaluate<'t>(context: &ObjectContext<'_, 't>, index: usize, reference: &Refer
     for node in reference.keys().take(MAX_COMPARED) {
         let key = node.text();
         let is_lacking = named.iter().all(|(_, object)| lacks(object, &key));
-        let is_known = !placeholder::is_unknown(&key) && !graph.is_made(wanted);
+        let is_known =
+            !placeholder::is_unknown(&key) && !graph.is_made(wanted) && !graph.is_set_by_job(&key);
         if is_lacking && is_known && !graph.is_patched_at(*first) {
             let message = format!("{} `{name}` has no key `{key}`", wanted.kind);
             context
@@ -55,7 +56,7 @@ fn evaluate<'t>(context: &ObjectContext<'_, 't>, index: usize, reference: &Refer
 
 /// Whether the object's keys are all known and do not include this one.
 ///
-/// Empty objects, ServiceAccount tokens and the keys in [`MAP`] are filled at run time.
+/// Empty objects, ServiceAccount tokens and the keys in [`GENERATED`] and [`MAP`] are filled at run time.
 fn lacks(object: &Object, key: &str) -> bool {
     let keys = || {
         data(object)
@@ -66,8 +67,16 @@ fn lacks(object: &Object, key: &str) -> bool {
         .annotation("kubernetes.io/service-account.name")
         .is_some();
     let may_be = |other: &str| other == key || other == MAP || placeholder::is_unknown(other);
-    keys().next().is_some() && !is_token && !keys().any(|other| may_be(&other))
+    let is_generated = object.annotation(GENERATED).is_some_and(|list| {
+        list.split(',')
+            .take(MAX_COMPARED)
+            .any(|listed| listed.trim() == key)
+    });
+    keys().next().is_some() && !is_token && !is_generated && !keys().any(|other| may_be(&other))
 }
+
+/// The annotation that lists the keys that <https://github.com/mittwald/kubernetes-secret-generator> adds.
+const GENERATED: &str = "secret-generator.v1.mittwald.de/autogenerate";
 
 /// The key that lists the keys that Conjur's Secrets Provider adds
 /// (<https://github.com/cyberark/secrets-provider-for-k8s>).

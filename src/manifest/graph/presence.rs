@@ -2,6 +2,8 @@
 
 use std::borrow::Cow;
 
+use rustc_hash::FxHashSet;
+
 use super::index::HashIndex;
 use super::{Graph, pods, products, shares};
 use crate::manifest::{Object, ObjectSet, WorkloadRole};
@@ -74,6 +76,8 @@ pub(super) struct ObjectLookup {
     is_patched: bool,
     /// Whether a document is unreadable, so it might define the missing object.
     has_unknown_objects: bool,
+    /// The words in the `kubectl patch` commands of Jobs.
+    patched_words: FxHashSet<String>,
 }
 
 impl<'s, 't> Graph<'s, 't> {
@@ -265,6 +269,12 @@ impl<'s, 't> Graph<'s, 't> {
         self.set.has_gap || self.lookup().has_unknown_objects
     }
 
+    /// Whether a Job runs `kubectl patch` with this key, so that a Secret or ConfigMap can get it at run time.
+    #[must_use]
+    pub fn is_set_by_job(self, key: &str) -> bool {
+        self.lookup().patched_words.contains(key)
+    }
+
     /// An object of the group, kind and namespace, which shows that such objects are defined in the set.
     ///
     /// A release shares its namespace with other releases, and cluster-scoped objects come from installers and providers. There,
@@ -371,6 +381,7 @@ impl ObjectLookup {
                 .documents
                 .iter()
                 .any(|(_, document)| document.error().is_some()),
+            patched_words: patched_words(set),
             by_kind: HashIndex::new(by_kind),
             products: HashIndex::new(made.into_iter()),
             makers: HashIndex::new(
@@ -378,4 +389,23 @@ impl ObjectLookup {
             ),
         }
     }
+}
+
+fn patched_words(set: &ObjectSet) -> FxHashSet<String> {
+    let mut words = FxHashSet::default();
+    for job in set
+        .objects
+        .iter()
+        .filter(|object| object.is("batch", "Job"))
+    {
+        for rest in job.root.raw().split("kubectl patch ").skip(1) {
+            let lines = rest.lines().take_while(|line| line.ends_with('\\')).count() + 1;
+            let command = rest
+                .lines()
+                .take(lines)
+                .flat_map(|line| line.split(['"', '\'', '\\', '/']));
+            words.extend(command.map(str::to_owned));
+        }
+    }
+    words
 }
