@@ -23,7 +23,7 @@ target: rbac-rule
 topic: granted-rights
 message: "{kind} `{object}` can run commands in any container through the kubelet"
 help: |
-  grant only the subresources for metrics:
+  scrape the kubelets directly, and grant only the subresources for metrics:
   - apiGroups: [""]
     resources: [nodes/metrics, nodes/stats]
     verbs: [get]

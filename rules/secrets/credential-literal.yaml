@@ -125,6 +125,7 @@ examples:
       metadata: { name: ci }
       data:
         beginning: the token begins with ghp_ or glpat-
+        presigned: https://files.example/a.png?X-Amz-Credential=AKIAQ3EGRZ5J7T2VWXYB%2F20260101
         inside: mapAKIAQ3EGRZ5J7T2VWXYB
         certificate: "-----BEGIN CERTIFICATE-----\nMHcCAQEEIBtq9mR3xJv0nUO4yD1cW2eZ7aQkLs\n-----END CERTIFICATE-----"
         encrypted: "-----BEGIN ENCRYPTED PRIVATE KEY-----\nMHcCAQEEIBtq9mR3xJv0nUO4yD1cW2eZ7aQkLs\n-----END ENCRYPTED PRIVATE KEY-----"

@@ -147,6 +147,8 @@ pub(super) fn is_ytt_template(text: &str, tree: &Tree) -> bool {
         let code = text
             .get(comment.range())
             .and_then(|comment| comment.strip_prefix("#@"));
+        // Charts describe their values with `# @schema`, sometimes with the space in the wrong place.
+        let code = code.filter(|code| !code.starts_with(" schema "));
         let starts = [
             " end", " load(", " def ", " for ", " if ", " if/", "overlay/", "data/", "schema/",
         ];

@@ -10,10 +10,6 @@ rows:
   - repositories: [paperless-ngx/paperless-ngx, paperlessngx/paperless-ngx]
     variable: PAPERLESS_PORT
     effect: expects a port number there
-  # <https://github.com/louislam/uptime-kuma/pull/2083>
-  - repositories: [louislam/uptime-kuma]
-    variable: UPTIME_KUMA_PORT
-    effect: expects a port number there
   # <https://github.com/yuzutech/kroki/issues/576>
   - repositories: [yuzutech/kroki]
     variable: KROKI_PORT

@@ -29,7 +29,7 @@ pub(crate) fn check(context: &SetContext) {
         let severity = if sends_elsewhere(context) {
             Some(Severity::Info)
         } else {
-            is_default.then_some(Severity::Warning)
+            (is_default || selects_more_routes(context)).then_some(Severity::Warning)
         };
         let name = one.route.receiver.as_deref().unwrap_or_default();
         let message =
@@ -92,6 +92,14 @@ fn sends_elsewhere(set: &ObjectSet) -> bool {
     })
 }
 
+/// Whether an Alertmanager adds the AlertmanagerConfigs with certain labels, which can be anywhere in the cluster.
+fn selects_more_routes(set: &ObjectSet) -> bool {
+    let mut all = set
+        .graph()
+        .of_kind(("monitoring.coreos.com", "Alertmanager"), None);
+    all.any(|(_, object)| object.root.is_filled("/spec/alertmanagerConfigSelector"))
+}
+
 /// Reports kube-prometheus-stack releases that keep the default `null` receiver.
 fn untouched(context: &SetContext) {
     let elsewhere = [
@@ -105,7 +113,9 @@ fn untouched(context: &SetContext) {
             let spec = own.get("alertmanagerSpec");
             is_enabled
                 && !own.has_any(&["config", "stringConfig", "tplConfig"])
-                && !spec.is_some_and(|spec| spec.has_any(&elsewhere))
+                && !spec.is_some_and(|spec| {
+                    spec.has_any(&elsewhere) || spec.is_true("useExistingSecret")
+                })
         })
     };
     let found =

@@ -56,7 +56,10 @@ pub(crate) fn check(context: &ObjectContext) {
 }
 
 fn snippet(context: &ObjectContext, node: Node, name: &str, text: &str) {
-    let is_dangerous = DANGEROUS.iter().any(|word| text.contains(word));
+    let mut code = text
+        .lines()
+        .filter(|line| !line.trim_start().starts_with('#'));
+    let is_dangerous = code.any(|line| DANGEROUS.iter().any(|word| line.contains(word)));
     let object = context.object;
     let (case, message) = if is_dangerous {
         (

@@ -27,7 +27,10 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
                 .split(',')
                 .all(|hook| matches!(hook.trim(), "pre-install" | "pre-delete" | "post-delete"))
         });
-    let is_reached = !workload.is_helm_test() && !is_outside && has_a_port(context.node, *workload);
+    let is_reached = !workload.is_helm_test()
+        && !is_outside
+        && !workload.object.root.is_true("/spec/suspend")
+        && has_a_port(context.node, *workload);
     let what = workload.object.to_string();
     let message = if is_reached {
         format!(

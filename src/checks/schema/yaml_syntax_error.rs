@@ -62,8 +62,10 @@ pub(crate) fn check(context: &SetContext) {
 /// Whether the file is for another tool: JSON with comments or trailing commas, JSON templates, Python-tagged YAML or
 /// Terraform templates. It still counts as not checked.
 fn is_for_another_program(text: &str, message: &str) -> bool {
-    // A Krew plugin manifest is a template until it is released.
-    if text.contains("krew.googlecontainertools.github.com/") {
+    // A Krew plugin manifest is a template until it is released, and a shell script prints its manifest.
+    if text.starts_with("#!/") && text.contains("<<")
+        || text.contains("krew.googlecontainertools.github.com/")
+    {
         return true;
     }
     let is_comment = |line: &str| line.trim_start().starts_with("//");

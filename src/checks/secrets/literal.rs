@@ -23,6 +23,8 @@ const UNUSED: &[&str] = &[
     "changeit",
     "not-needed",
     "not-used",
+    "notset",
+    "notused",
     "sk-no-key",
     "unused",
 ];
@@ -164,7 +166,11 @@ pub(super) fn might_be_reference(name: &str, text: &str) -> bool {
         text.bytes()
             .all(|byte| is_part(byte) || matches!(byte, b'-' | b'.'))
     };
-    names::may_name_an_object(name) && is_all(|byte| byte.is_ascii_lowercase())
+    names::may_name_an_object(name)
+        && (is_all(|byte| byte.is_ascii_lowercase())
+            || text
+                .split('-')
+                .any(|word| matches!(word, "secrets" | "ssh" | "tls")))
         || name.ends_with("_SECRET_KEY")
             && text.contains('-')
             && text.len() < 24

@@ -249,7 +249,9 @@ impl Shape {
             && self.start.starts_with(|c: char| c.is_ascii_alphanumeric());
         let count = body.bytes().take_while(|byte| (self.body)(*byte)).count();
         let fits = (self.count.0..=self.count.1).contains(&count);
-        (fits && !is_inside_a_word && is_meant(&body[..count])).then(|| Credential {
+        // A presigned URL shows the ID of the key, which is useless without its secret.
+        let is_public = text[..at].ends_with("X-Amz-Credential=");
+        (fits && !is_inside_a_word && !is_public && is_meant(&body[..count])).then(|| Credential {
             case: self.case,
             what: self.what,
             range: at..at + self.start.len() + count,

@@ -142,6 +142,12 @@ fn what(path: &str) -> Option<&'static str> {
     Some(match path {
         "/" => "the node's entire file system",
         _ if holds_credentials(path) => "the node's cloud credentials",
+        _ if below("/var/lib/kubelet")
+            && path.contains("plugins/")
+            && !path.contains("/kubernetes.io") =>
+        {
+            "the socket of a kubelet plugin"
+        }
         _ if below("/var/lib/kubelet") => "other pods' Secrets and volumes",
         _ if below("/var/lib/etcd") => "all cluster data and Secrets",
         _ if below("/var/lib/containerd") || below("/var/lib/docker") => "other containers' files",
