@@ -33,6 +33,7 @@ const ONE_DECISION: &[&str] = &[
     "persistent-volume-host-path",
     "placeholder-value",
     "rbac-default-service-account-bound",
+    "selector-overlapping",
     "volume-backup-missing",
 ];
 
@@ -45,6 +46,7 @@ const ONE_PER_FILE: &[&str] = &[
     "platform-version-unpinned",
     "rbac-rule-ineffective",
     "registry-unprotected",
+    "schema-violated",
     "secret-in-config-map",
     "secret-literal-in-env",
 ];
@@ -153,10 +155,19 @@ fn causes(finding: &Finding, count: usize) -> impl Iterator<Item = Cause<'_>> {
         "api-version-removed" if is_warning => message
             .split_once(" in ")
             .and_then(|(_, release)| release.split(' ').next()),
+        "kustomize-patch-unmatched" if count > SHORT => Some(""),
         "api-version-removed" | "component-retired" | "kustomize-patch-unmatched" => Some(message),
         "image-registry-retired" if is_warning => message.split(' ').next(),
         "gitops-source-in-cluster" => Some(""),
+        "yaml-syntax-error" if count > SHORT && message.starts_with("is a link") => Some(""),
 
+        // Requests that are missing in many places are set together, or by a LimitRange.
+        _ if is_warning
+            && count > HABIT
+            && finding.topic.as_deref() == Some("resource-missing") =>
+        {
+            Some("")
+        }
         _ if *finding.group == *"ceph" => Some(path),
         // One `include` puts several labels into a selector.
         "chart-selector-unstable" => Some(path),
