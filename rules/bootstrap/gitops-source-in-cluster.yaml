@@ -1,6 +1,7 @@
 summary: GitOps source is hosted in the cluster that it deploys
 severity: error
 default: on
+review-only: [part]
 since: 0.1.0
 docs: |
   A GitOps controller rebuilds the cluster from its repository. If the Git server runs in that cluster, a new cluster

@@ -1,6 +1,7 @@
 summary: API server has no audit log or audit policy
 severity: warning
 default: on
+review-only: [log-path]
 since: 0.1.0
 docs: |
   Only the audit log shows which user deleted a namespace or read a Secret, and you cannot enable it retroactively. It

@@ -1,6 +1,7 @@
 summary: Critical node daemon can be evicted or misses nodes
 severity: warning
 default: on
+review-only: [update]
 since: 0.1.0
 docs: |
   Every node needs its network plugin, kube-proxy, CSI drivers and DNS cache. Without a priority class, these daemons

@@ -1,6 +1,7 @@
 summary: "`Chart.yaml` is invalid or outdated"
 severity: warning
 default: on
+review-only: [number]
 since: 0.1.0
 docs: |
   `Chart.yaml` needs a name and a semantic version, and its type must be `application` or `library`. Otherwise

@@ -1,6 +1,7 @@
 summary: Environment variable is set twice
 severity: warning
 default: on
+review-only: [env-var-duplicate]
 since: 0.1.0
 docs: |
   If `env` has two entries with the same name, the container gets the last one. Editing the first has no effect.

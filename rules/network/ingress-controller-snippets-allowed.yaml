@@ -1,6 +1,7 @@
 summary: NGINX controller allows snippet annotations
 severity: warning
 default: on
+review-only: [snippets]
 since: 0.1.0
 docs: |
   With `allow-snippet-annotations: "true"`, anyone who can write an Ingress can add text to the ingress-nginx

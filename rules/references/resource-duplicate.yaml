@@ -1,6 +1,7 @@
 summary: Object is defined twice
 severity: error
 default: on
+review-only: [same]
 since: 0.1.0
 docs: |
   Two manifests with the same API group, kind, namespace and name are not merged. `kubectl apply` keeps the last one,

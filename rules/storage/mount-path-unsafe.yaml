@@ -1,6 +1,7 @@
 summary: Mount path is relative or duplicated
 severity: warning
 default: on
+review-only: [relative]
 since: 0.1.0
 docs: |
   A relative `mountPath` is resolved from the container's root, not its working directory: `data` means `/data` (case

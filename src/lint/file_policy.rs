@@ -153,14 +153,25 @@ impl Linter<'_> {
         let mut about = own.about(set, violation);
 
         let is_local = |object: &Object| {
-            object.is("", "ConfigMap") && object.annotation(LOCAL_CONFIG).as_deref() == Some("true")
+            (object.is("", "ConfigMap") || *rule.id == *"schema-not-found")
+                && object.annotation(LOCAL_CONFIG).as_deref() == Some("true")
         };
         about.purpose.is_unapplied |=
             *rule.group == *"schema" && about.object.is_some_and(is_local);
         let severity = own.policy.severity(index, self.rules, about);
         // The user chose custom and opt-in rules, so they keep their severity.
         let is_usual = || {
-            (rule.file.default == rule::Default::On || !rule.file.review_only.is_empty())
+            let case = rule
+                .file
+                .cases
+                .0
+                .iter()
+                .find(|(name, _)| violation.case.as_deref() == Some(name));
+            [
+                Some(rule.file.default),
+                case.and_then(|(_, case)| case.default),
+            ]
+            .contains(&Some(rule::Default::On))
                 && rule::embedded::has(&rule.id)
         };
         let is_open = !is_suppressed

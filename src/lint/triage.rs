@@ -4,6 +4,9 @@
 //! hides the mistakes. `docs/how-findings-are-made.md` lists the signs for users.
 
 mod accepted;
+mod chart_defaults;
+mod forms;
+mod habits;
 mod repository;
 mod unfinished;
 
@@ -15,6 +18,7 @@ use crate::manifest::{Object, ObjectSet};
 use crate::render::ancestors;
 use crate::rule::Rule;
 use crate::source::{FilePurpose, ProjectFiles};
+use crate::value::path;
 
 pub(super) use repository::Triage;
 
@@ -29,10 +33,15 @@ pub(super) struct FileSigns {
     is_stub: bool,
     /// A line starts with an action of a template language, outside of any string.
     is_template: bool,
+    form: forms::FormSigns,
+    /// It scrapes the kubelets through the API server.
+    uses_node_proxy: bool,
     /// It is a template whose values can switch on a readiness probe.
     offers_probe: bool,
-    /// A comment mentions backups, so the author has thought about them.
-    discusses_backups: bool,
+    /// It keeps metrics for a day at most.
+    has_short_retention: bool,
+    /// The rules whose subject a comment mentions, so the author has thought about it.
+    discussed: Vec<&'static str>,
 }
 
 /// A violation and its surroundings.
@@ -76,17 +85,14 @@ impl Triage {
                     || line.starts_with("# {{")
                     || line.starts_with("{%")
             }),
-            offers_probe: has(".readinessProbe"),
-            discusses_backups: text.lines().filter_map(|line| line.split_once("# ")).any(
-                |(_, comment)| {
-                    comment.split(' ').count() > 3
-                        && !has_word(comment, accepted::NOT_REASONS)
-                        && has_word(
-                            comment,
-                            "backed backup backups disposable reproducible volsync",
-                        )
-                },
-            ),
+            form: forms::FormSigns::of(text),
+            uses_node_proxy: has("/proxy/metrics"),
+            offers_probe: has("readinessProbe"),
+            discussed: accepted::discussed(text),
+            has_short_retention: text
+                .lines()
+                .filter(|line| line.contains("retention"))
+                .any(|line| has_word(line, "1h 2h 6h 12h 24h 1d")),
             is_stub: has("Add fields here") || has("spec:\n  foo: bar"),
         }
     }
@@ -95,6 +101,34 @@ impl Triage {
 impl Evidence<'_, '_> {
     fn is_of(&self, rules_and_groups: &str) -> bool {
         is_listed(&self.rule.id, rules_and_groups) || is_listed(&self.rule.group, rules_and_groups)
+    }
+
+    fn marked(&self) -> &str {
+        self.text
+            .get(self.violation.location.span.range())
+            .unwrap_or_default()
+            .trim_matches(['"', '\''])
+    }
+    /// The line that the marked text starts in.
+    fn whole_line(&self) -> &str {
+        let start = self.violation.location.span.start as usize;
+        let mut before = self
+            .text
+            .as_bytes()
+            .get(..start)
+            .unwrap_or_default()
+            .iter()
+            .rev()
+            .take(REACH);
+        rest_of_line(
+            self.text,
+            start - before.position(|byte| *byte == b'\n').unwrap_or_default(),
+        )
+    }
+
+    /// The line from the marked text on.
+    fn line(&self) -> &str {
+        rest_of_line(self.text, self.violation.location.span.start as usize)
     }
 
     fn comments(&self) -> impl Iterator<Item = &str> {
@@ -119,17 +153,17 @@ impl Evidence<'_, '_> {
             && directory.split('/').any(|name| {
                 is_listed(
                     name.trim_start_matches(['_', '.']),
-                    "template templates tmpl",
+                    "skel template templates tmpl",
                 ) || has_word(name, "boilerplate scaffold")
             })
     }
 
-    /// A file in the same directory.
+    /// A file at a path that starts in the same directory.
     fn sibling(&self, name: &str) -> Option<Arc<[u8]>> {
         let directory = self.path.trim_end_matches(|c| c != '/');
         self.rendered
             .project
-            .read(&format!("{directory}{name}"))
+            .read(&path::join(directory.trim_end_matches('/'), name)?)
             .ok()
     }
 

@@ -77,6 +77,7 @@ const TEST_DATA: &[&str] = &[
     "kustomize",
     "manifests",
     "performance",
+    "regression",
     "resources",
     "unit",
     "yaml",

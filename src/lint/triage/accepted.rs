@@ -37,11 +37,15 @@ impl<'t> Evidence<'_, 't> {
             || is_stand_in
             || self.is_in_foreign_chart()
             || self.is_skeleton()
+            || self.is_shelved()
+            || self.is_commented_out()
             || self.is_not_deployed()
             || self.is_for_local_cluster()
             || self.triage.is_scripted(ScriptUse::Develops, self.path)
             || self.is_harmless_here(case)
             || self.is_explained()
+            || !self.path.ends_with("values.yaml")
+                && self.file.discussed.iter().any(|rules| self.is_of(rules))
             || self.is_about_tool()
             || self
                 .workload()
@@ -65,13 +69,47 @@ impl<'t> Evidence<'_, 't> {
 
     /// Whether the surroundings remove the risk that this rule warns about.
     fn is_harmless_here(&self, case: &str) -> bool {
+        let habits = || self.triage.habits(self.rendered.project);
         match &*self.rule.id {
-            "database-backup-missing" | "volume-backup-missing" => self.file.discusses_backups,
+            // A static volume that many nodes can write to is on a file server, which has its own backups.
+            "volume-backup-missing" => self.object.is_some_and(|claim| {
+                claim.root.is_filled("/spec/volumeName")
+                    && claim.root.has_text("/spec/accessModes/0", "ReadWriteMany")
+            }),
+            "host-path-volume" | "persistent-volume-host-path" => {
+                has_word(self.marked(), "cache log logs nfs scratch")
+                    || habits().has_one_node
+                    || self.workload().is_some_and(chooses_nodes)
+            }
+            // Its own scrape configuration needs the permission.
+            "rbac-node-proxy-granted" => self.file.uses_node_proxy,
+            // A post-renderer gets its resources from Helm.
+            "kustomize-patch-unmatched" => ancestors(self.path)
+                .take(3)
+                .any(|directory| self.triage.charts.contains(directory)),
+            "monitoring-storage-ephemeral" => self.file.has_short_retention,
+            "topology-spread-invalid" => self
+                .workload()
+                .is_some_and(|workload| self.has_one_pod(workload)),
             // If Flux or Argo CD depends on this server, `gitops-source-in-cluster` reports it.
             "forge-in-cluster" => self.rendered.has_releases,
-            "rwo-volume-rolling-update" => case == "hangs" && self.triage.has_local_storage,
-            _ => self.is_of("resources") && has_word(self.path, "qa sandbox"),
+            "rwo-volume-rolling-update" => case == "hangs" && habits().has_local_storage,
+            // `.dev` is the end of a domain.
+            _ => {
+                self.is_of("images reliability resources")
+                    && has_word(self.path, "dev kind qa sandbox vagrant")
+                    && !self.path.contains(".dev")
+            }
         }
+    }
+
+    fn has_one_pod(&self, workload: Workload<'_, 't>) -> bool {
+        workload
+            .object
+            .root
+            .text_at("/spec/replicas")
+            .is_none_or(|count| count == "1")
+            && self.set.graph().autoscalers_of(workload).next().is_none()
     }
 
     /// Whether it is in a chart that is deprecated, or that another project maintains.
@@ -82,6 +120,7 @@ impl<'t> Evidence<'_, 't> {
                 .map(|(parent, _)| parent.trim_end_matches('/'));
 
             (self.rendered.has_releases
+                || has_word(directory, "external mirror mirrors vendor vendored")
                 || parent.is_some_and(|parent| self.triage.charts.contains(parent)))
                 && self.triage.foreign.contains(directory)
         };
@@ -108,8 +147,27 @@ impl<'t> Evidence<'_, 't> {
                 .any(|directory| !directory.is_empty() && has_kind(directory))
     }
 
+    /// Whether its directory is for experiments, exports, scripts or retired files, and neither Flux nor Argo CD deploys it.
+    fn is_shelved(&self) -> bool {
+        let mut directories = self.path.rsplit('/').skip(1);
+        self.part.is_none_or(|part| part.unit.owner.is_none())
+            && !self.is_of("secrets")
+            && directories.any(|name| is_listed(name.trim_start_matches('_'), SHELVES))
+    }
+
+    /// Whether a kustomization further up has `# - app`, where `app` contains the file that deploys the object.
+    fn is_commented_out(&self) -> bool {
+        let file = self
+            .part
+            .map_or(self.path, |part| self.triage.relative(&part.file));
+        let disabled = self.triage.disabled(self.rendered.project);
+        self.part.is_none_or(|part| part.unit.parent.is_none())
+            && !self.is_of("secrets")
+            && ancestors(file).any(|path| disabled.contains(path))
+    }
+
     /// Whether Flux or Argo CD deploys much of the repository, but not this object.
-    fn is_not_deployed(&self) -> bool {
+    pub(super) fn is_not_deployed(&self) -> bool {
         self.rendered.is_gitops
             && self.set.appliers.is_empty()
             && self.object.is_some()
@@ -123,7 +181,8 @@ impl<'t> Evidence<'_, 't> {
     fn needs_access(&self) -> bool {
         let names = [self.path, self.object.map_or("", |object| &object.name)];
         // The guides of dashboards create such an account to log in with.
-        let is_login = has_word(names[1], "admin") && has_word(self.path, "dashboard headlamp");
+        let is_login = names[1] == "admin-user"
+            || has_word(names[1], "admin") && has_word(self.path, "dashboard headlamp");
         self.is_of("rbac")
             && !self.is_of("rbac-rule-ineffective")
             && (is_login || names.iter().any(|name| has_word(name, PRIVILEGED_TOOLS)))
@@ -131,9 +190,6 @@ impl<'t> Evidence<'_, 't> {
 
     /// Whether a sentence stands next to the setting. In the values of a chart, every setting has one.
     fn is_explained(&self) -> bool {
-        let is_sentence = |comment: &str| {
-            comment.split_whitespace().count() >= 4 && !has_word(comment, NOT_REASONS)
-        };
         let is_trade_off = self.violation.missing.is_none()
             && self.is_of(TRADE_OFFS)
             && !self.is_of(NEEDS_UPGRADE)
@@ -161,6 +217,7 @@ impl<'t> Evidence<'_, 't> {
         self.is_generated_by_kubebuilder()
             && (!self.triage.charts.is_empty()
                 || self.is_of("deprecation image-tag-mutable kustomize"))
+            || self.path.ends_with(".clusterserviceversion.yaml")
             || ["deploy/cr.", "deploy/cr-"]
                 .iter()
                 .any(|sample| self.path.starts_with(sample))
@@ -196,7 +253,7 @@ impl<'t> Evidence<'_, 't> {
         let is_partial = !workload.object.is_builtin()
             && !is_listed(&workload.object.kind, "DeploymentConfig Rollout Service");
         match &*self.rule.id {
-            _ if is_idle && self.is_of("images reliability resources") => true,
+            _ if is_idle && self.is_of("images monitoring reliability resources") => true,
             _ if is_partial && self.is_of("reliability resources") => true,
             "cpu-request-missing" | "memory-request-missing" | "memory-limit-missing" => {
                 let is_sidecar =
@@ -225,6 +282,7 @@ impl<'t> Evidence<'_, 't> {
             "probe-missing" | "readiness-probe-missing" => {
                 index > 0
                     || workload.object.kind == "DaemonSet"
+                    || container.node.is_filled("startupProbe")
                     || has_word(&workload.object.name, WORKERS)
                     || has_word(&workload.object.name, "memcached redis valkey")
                         && workload
@@ -234,13 +292,18 @@ impl<'t> Evidence<'_, 't> {
                         && workload.object.kind == "Deployment"
             }
             "image-tag-mutable" => {
+                let follows_own_builds = self.triage.is_mentioned_in(&image)
+                    && (container.node.has_text("imagePullPolicy", "Always")
+                        || has_word(self.path, "stage staging"));
                 // The release pipeline sets the `appVersion` in `Chart.yaml`.
                 is_shell
                     || container.node.has_text("imagePullPolicy", "Never")
+                    || image.starts_with("localhost/")
                     || self.path.ends_with("Chart.yaml")
                     || workload.runs_once()
                     || self.triage.is_updated(self.rendered.project, name)
                     || self.is_updated_by_argo()
+                    || follows_own_builds
                     || self.triage.sets_images
                         && self.triage.is_mentioned_in(&image)
                         && self.part.is_none_or(|part| part.unit.owner.is_none())
@@ -262,6 +325,57 @@ impl<'t> Evidence<'_, 't> {
     }
 }
 
+/// The rules in [`SUBJECTS`] that a sentence in a comment is about.
+pub(super) fn discussed(text: &str) -> Vec<&'static str> {
+    let comments = text
+        .lines()
+        .filter_map(|line| Some(line.split_once("# ")?.1));
+    let sentences: Vec<_> = comments
+        .filter(|comment| is_sentence(comment))
+        .map(str::to_lowercase)
+        .collect();
+    let is_mentioned = |sign: &&str| sentences.iter().any(|sentence| sentence.contains(sign));
+    SUBJECTS
+        .iter()
+        .filter(|(_, signs)| signs.iter().any(is_mentioned))
+        .map(|(rules, _)| *rules)
+        .collect()
+}
+
+fn is_sentence(comment: &str) -> bool {
+    comment.split_whitespace().count() >= 4 && !has_word(comment, NOT_REASONS)
+}
+
+/// Whether the author has chosen nodes by a label of their own.
+fn chooses_nodes(workload: Workload) -> bool {
+    let mut labels = workload
+        .pod
+        .spec
+        .entries_at("nodeSelector")
+        .filter_map(|label| label.key_text());
+    labels.any(|label| !label.contains('/') && !label.contains("pool"))
+}
+
+/// Rules, and the texts by which a comment refers to their subject.
+const SUBJECTS: &[(&str, &[&str])] = &[
+    (
+        "database-backup-missing volume-backup-missing",
+        &[
+            "backed up",
+            "backup",
+            "disposable",
+            "reproducible",
+            "volsync",
+        ],
+    ),
+    (
+        "host-path-volume persistent-volume-host-path",
+        &["hostpath"],
+    ),
+    ("image-tag-mutable", &[":latest", "`latest`"]),
+    ("readiness-probe-missing", &["no probe", "no readiness"]),
+];
+
 /// The rules that are resolved by taking a newer release.
 const NEEDS_UPGRADE: &str =
     "api-version-removed component-retired image-registry-retired kubernetes-version-unsupported";
@@ -271,20 +385,23 @@ const TRADE_OFFS: &str =
     "backup bootstrap images network rbac registry reliability resources security storage";
 
 /// Words of comments that admit a problem, or that are meant for a program.
-pub(super) const NOT_REASONS: &str = "fixme renovate seaworthy todo";
+const NOT_REASONS: &str = "fixme renovate seaworthy todo";
 
 /// Words of comments that accept a problem.
 const REASONS: &str =
     "deliberate deliberately disposable dummy ignores intentional intentionally throwaway";
 
 /// Words in the names of workloads that fetch their work, so that no request waits for them.
-const WORKERS: &str = "agent agents bot celery consumer controller operator queue runner scheduler sidekiq worker workers";
+const WORKERS: &str = "agent agents async bot celery collector consumer controller exporter operator queue runner scheduler sidekiq worker workers";
 
 /// Words in the names of programs that need broad access for their work.
 const PRIVILEGED_TOOLS: &str = "agent applier argo argocd authproxy backup bootstrap controller crossplane deployer flux install installer janitor operator provider runner upgrade velero";
 
-const TOOL_NAMES: &str = "benchmark busybox debug demo devcontainer dnsutils dummy e2e echo echoserver example hello helloworld httpbin iperf iperf3 loadtest \
-    mock netshoot podinfo sample sim simulator smoke test toolbox whoami wip";
+const TOOL_NAMES: &str = "benchmark busybox debug demo devcontainer dnsutils dummy e2e echo echoserver example guestbook hello helloworld httpbin iperf iperf3 loadtest \
+    mailhog mailpit mock netshoot podinfo sample sim simulator smoke test testing tests toolbox whoami wip";
+
+/// Names of directories whose files are not part of what runs.
+const SHELVES: &str = "experiment experimental experiments exports inactive legacy old scripts";
 
 /// Images that only provide a shell and basic commands, which hardly change.
-const SHELL_IMAGES: &str = "alpine bash busybox curl pause";
+const SHELL_IMAGES: &str = "alpine bash busybox curl pause ubi ubi-minimal";

@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 
 use rustc_hash::FxHashSet;
 
+use super::habits::Habits;
 use super::{has_word, is_listed, words};
 use crate::render::ancestors;
 use crate::source::{Discovery, Project, ProjectFiles, ScriptUse, Scripts};
@@ -28,13 +29,14 @@ pub(in crate::lint) struct Triage {
     pub(super) foreign: BTreeSet<Arc<str>>,
     /// Whether a pipeline or a build tool replaces the images that the repository builds.
     pub(super) sets_images: bool,
-    /// Whether the README describes a cluster whose volumes are directories on its node.
-    pub(super) has_local_storage: bool,
+
     scripts: Scripts,
     /// The paths of all YAML files.
     files: Vec<Arc<str>>,
     // These take a search through many files, so they wait until a finding needs them.
     uses: OnceLock<FxHashSet<(ScriptUse, String, String)>>,
+    habits: OnceLock<Habits>,
+    disabled: OnceLock<FxHashSet<String>>,
     values: OnceLock<FxHashSet<String>>,
     updated_images: OnceLock<FxHashSet<String>>,
 }
@@ -42,13 +44,12 @@ pub(in crate::lint) struct Triage {
 impl Triage {
     pub(in crate::lint) fn new(discovery: &Discovery) -> Self {
         let project = &discovery.project;
+
         let mut triage = Self {
             root: project.shown("") + "/",
             charts: discovery.charts.clone(),
             sets_images: sets_images(project),
-            has_local_storage: has_local_storage(
-                &project.text("README.md").unwrap_or_default().to_lowercase(),
-            ),
+
             scripts: discovery.scripts.clone(),
             files: discovery
                 .sources
@@ -88,6 +89,7 @@ impl Triage {
             }
             let has_layer = names(project, chart)
                 .any(|name| name.starts_with("values") && has_word(&name, "prd prod production"));
+
             if has_layer || ancestors(chart).any(|directory| with_tool.contains(directory)) {
                 triage.overridden.insert(chart.to_string());
             }
@@ -167,6 +169,61 @@ impl Triage {
             .contains(&format!(".{value}"))
     }
 
+    pub(super) fn habits(&self, project: &Project) -> &Habits {
+        let is_outside_charts = |file: &str| !file.contains("templates/");
+        self.habits.get_or_init(|| {
+            Habits::of(
+                &project.text("README.md").unwrap_or_default(),
+                self.texts(project, is_outside_charts),
+            )
+        })
+    }
+
+    /// The paths that a kustomization lists in a comment, and that no other one lists.
+    pub(super) fn disabled(&self, project: &Project) -> &FxHashSet<String> {
+        self.disabled.get_or_init(|| {
+            let mut entries = Vec::new();
+            let kustomizations = self.files.iter().filter_map(|file| {
+                Some((
+                    file.strip_suffix("kustomization.yaml")?,
+                    project.text(file)?,
+                ))
+            });
+            for (directory, text) in kustomizations {
+                let entry = |line: &str| {
+                    let name = line
+                        .trim_start_matches(['#', ' '])
+                        .strip_prefix("- ")?
+                        .split(' ')
+                        .next()?;
+                    let path = path::join(directory.trim_end_matches('/'), name)?;
+                    let is_path = name.contains(char::is_alphabetic) && path.len() < MAX_PATH;
+                    is_path.then(|| (line.trim_start().starts_with('#'), directory, path))
+                };
+                entries.extend(
+                    text.lines()
+                        .filter_map(entry)
+                        .take(MAX_VALUES - entries.len()),
+                );
+            }
+            let (comments, listed): (Vec<_>, Vec<_>) = entries
+                .into_iter()
+                .partition(|(is_comment, ..)| *is_comment);
+            let mut disabled: FxHashSet<_> = comments.into_iter().map(|(.., path)| path).collect();
+            for (_, directory, path) in listed {
+                // A directory does not enable itself.
+                for above in ancestors(&path).take_while(|above| {
+                    !directory
+                        .strip_prefix(above)
+                        .is_some_and(|rest| rest.starts_with('/'))
+                }) {
+                    disabled.remove(above);
+                }
+            }
+            disabled
+        })
+    }
+
     /// Whether Argo CD Image Updater sets the tags of an image. `name` is the last part of its repository.
     pub(super) fn is_updated(&self, project: &Project, name: &str) -> bool {
         let collect = || {
@@ -209,6 +266,8 @@ impl Triage {
 
 /// Upper limits for a search through the files.
 const MAX_BYTES: usize = 16 << 20;
+
+const MAX_PATH: usize = 200;
 const MAX_VALUES: usize = 100_000;
 const MAX_VALUE_PATH: usize = 100;
 
@@ -223,14 +282,6 @@ fn names(project: &Project, directory: &str) -> impl Iterator<Item = String> {
         .into_iter()
         .flatten()
         .map(|(name, _)| name)
-}
-
-/// The default class of k3s is `local-path`: <https://docs.k3s.io/storage>.
-fn has_local_storage(readme: &str) -> bool {
-    ["k3s", "local-path", "single node", "single-node"]
-        .iter()
-        .any(|sign| readme.contains(sign))
-        && !has_word(readme, "ceph csi eks gke longhorn rook")
 }
 
 fn sets_images(project: &Project) -> bool {
