@@ -62,9 +62,10 @@ pub(super) fn releases(object: Node<'_>) -> Vec<(&'static str, Version)> {
             return vec![("Flux", lower_bound(spec.at("/ref/tag")))];
         }
         "HelmRelease" => vec![(spec.at("/chart/spec/chart"), spec.at("/chart/spec/version"))],
-        // A `Chart.yaml`.
+        // A `Chart.yaml`. An optional dependency might not be installed.
         "" => object
             .items_at("dependencies")
+            .filter(|it| !it.has_any(&["condition", "tags"]))
             .map(|it| (it.get("name"), it.get("version")))
             .collect(),
         "HelmChart" => vec![(spec.get("chart"), spec.get("version"))],
