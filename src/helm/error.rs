@@ -45,7 +45,7 @@ pub enum ErrorKind {
     Output,
     /// Rendering takes too much time or memory. Helm itself might succeed.
     Limit,
-    /// An archive is a pointer of Git LFS, not the file itself.
+    /// An archive is a Git LFS pointer, not the file itself.
     LfsPointer,
 }
 

@@ -36,12 +36,12 @@ pub(super) struct FileSigns {
     form: forms::FormSigns,
     /// It scrapes the kubelets through the API server.
     uses_node_proxy: bool,
-    /// It is a template whose values can switch on a readiness probe.
+    /// It is a template that mentions a readiness probe, so its values can probably switch it on.
     offers_probe: bool,
     /// It keeps metrics for a day at most.
     has_short_retention: bool,
-    /// The rules whose subject a comment mentions, so the author has thought about it.
-    discussed: Vec<&'static str>,
+    /// A comment mentions backups, so the author has thought about them.
+    discusses_backups: bool,
 }
 
 /// A violation and its surroundings.
@@ -88,7 +88,7 @@ impl Triage {
             form: forms::FormSigns::of(text),
             uses_node_proxy: has("/proxy/metrics"),
             offers_probe: has("readinessProbe"),
-            discussed: accepted::discussed(text),
+            discusses_backups: accepted::discusses_backups(text),
             has_short_retention: text
                 .lines()
                 .filter(|line| line.contains("retention"))
@@ -109,6 +109,7 @@ impl Evidence<'_, '_> {
             .unwrap_or_default()
             .trim_matches(['"', '\''])
     }
+
     /// The line that the marked text starts in.
     fn whole_line(&self) -> &str {
         let start = self.violation.location.span.start as usize;

@@ -5,6 +5,7 @@ use crate::manifest::graph::Axis;
 use crate::manifest::{Object, Workload};
 use crate::render::ancestors;
 use crate::source::{ProjectFiles, ScriptUse};
+use crate::value::path::base_name;
 
 impl<'t> Evidence<'_, 't> {
     /// Whether the files show that a warning is intended or harmless.
@@ -44,8 +45,6 @@ impl<'t> Evidence<'_, 't> {
             || self.triage.is_scripted(ScriptUse::Develops, self.path)
             || self.is_harmless_here(case)
             || self.is_explained()
-            || !self.path.ends_with("values.yaml")
-                && self.file.discussed.iter().any(|rules| self.is_of(rules))
             || self.is_about_tool()
             || self
                 .workload()
@@ -71,13 +70,9 @@ impl<'t> Evidence<'_, 't> {
     fn is_harmless_here(&self, case: &str) -> bool {
         let habits = || self.triage.habits(self.rendered.project);
         match &*self.rule.id {
-            // A static volume that many nodes can write to is on a file server, which has its own backups.
-            "volume-backup-missing" => self.object.is_some_and(|claim| {
-                claim.root.is_filled("/spec/volumeName")
-                    && claim.root.has_text("/spec/accessModes/0", "ReadWriteMany")
-            }),
+            "database-backup-missing" | "volume-backup-missing" => self.file.discusses_backups,
             "host-path-volume" | "persistent-volume-host-path" => {
-                has_word(self.marked(), "cache log logs nfs scratch")
+                is_listed(base_name(self.marked()), "cache log logs scratch")
                     || habits().has_one_node
                     || self.workload().is_some_and(chooses_nodes)
             }
@@ -94,12 +89,7 @@ impl<'t> Evidence<'_, 't> {
             // If Flux or Argo CD depends on this server, `gitops-source-in-cluster` reports it.
             "forge-in-cluster" => self.rendered.has_releases,
             "rwo-volume-rolling-update" => case == "hangs" && habits().has_local_storage,
-            // `.dev` is the end of a domain.
-            _ => {
-                self.is_of("images reliability resources")
-                    && has_word(self.path, "dev kind qa sandbox vagrant")
-                    && !self.path.contains(".dev")
-            }
+            _ => self.is_of("resources") && has_word(self.path, "qa sandbox"),
         }
     }
 
@@ -325,21 +315,15 @@ impl<'t> Evidence<'_, 't> {
     }
 }
 
-/// The rules in [`SUBJECTS`] that a sentence in a comment is about.
-pub(super) fn discussed(text: &str) -> Vec<&'static str> {
-    let comments = text
-        .lines()
-        .filter_map(|line| Some(line.split_once("# ")?.1));
-    let sentences: Vec<_> = comments
-        .filter(|comment| is_sentence(comment))
-        .map(str::to_lowercase)
-        .collect();
-    let is_mentioned = |sign: &&str| sentences.iter().any(|sentence| sentence.contains(sign));
-    SUBJECTS
-        .iter()
-        .filter(|(_, signs)| signs.iter().any(is_mentioned))
-        .map(|(rules, _)| *rules)
-        .collect()
+pub(super) fn discusses_backups(text: &str) -> bool {
+    let mut comments = text.lines().filter_map(|line| line.split_once("# "));
+    comments.any(|(_, comment)| {
+        is_sentence(comment)
+            && has_word(
+                comment,
+                "backed backup backups disposable reproducible volsync",
+            )
+    })
 }
 
 fn is_sentence(comment: &str) -> bool {
@@ -355,26 +339,6 @@ fn chooses_nodes(workload: Workload) -> bool {
         .filter_map(|label| label.key_text());
     labels.any(|label| !label.contains('/') && !label.contains("pool"))
 }
-
-/// Rules, and the texts by which a comment refers to their subject.
-const SUBJECTS: &[(&str, &[&str])] = &[
-    (
-        "database-backup-missing volume-backup-missing",
-        &[
-            "backed up",
-            "backup",
-            "disposable",
-            "reproducible",
-            "volsync",
-        ],
-    ),
-    (
-        "host-path-volume persistent-volume-host-path",
-        &["hostpath"],
-    ),
-    ("image-tag-mutable", &[":latest", "`latest`"]),
-    ("readiness-probe-missing", &["no probe", "no readiness"]),
-];
 
 /// The rules that are resolved by taking a newer release.
 const NEEDS_UPGRADE: &str =

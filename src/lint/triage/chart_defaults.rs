@@ -12,22 +12,12 @@ impl Evidence<'_, '_> {
         let says = |words| self.violation.message.contains(words);
         match &*self.rule.id {
             RENDER_FAILED => {
-                // One value that is not set can be a typo. Several are the input of the chart.
-                let lacks_several = part.unit.rendering.warnings.iter().any(|other| {
-                    other.rule == RENDER_FAILED
-                        && other.message.contains("is not set")
-                        && other.message.split('`').nth(1)
-                            != self.violation.message.split('`').nth(1)
-                });
                 let mut values = self
                     .whole_line()
                     .split([' ', '(', ')', '{', '}', '|'])
                     .filter_map(|word| word.split_once(".Values."));
                 (says("is not set") || says("nil pointer"))
                     && (is_overridden
-                        || self.whole_line().contains("required ")
-                        || lacks_several
-                        || self.whole_line().contains("b64enc")
                         || says("`.Values.global` is")
                         || self.rendered.has_releases
                         || values
@@ -43,13 +33,7 @@ impl Evidence<'_, '_> {
                         .replaces_retired_images
             }
             "gitops-dependency-broken" => self.is_filled_by_action(),
-            // The name of the release is only assumed.
-            "selector-labels-mismatched"
-                if says("its pod template has `") && says(": release") != says("has `release") =>
-            {
-                true
-            }
-            // The result depends on the values.
+            // The result depends on the values, or on the name of the release.
             "schema-violated" | "selector-labels-mismatched"
                 if is_overridden && self.whole_line().contains("{{") =>
             {

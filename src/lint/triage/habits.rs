@@ -11,7 +11,7 @@ pub(super) struct Habits {
     pub(super) has_one_node: bool,
     /// Volumes are directories on a node, and nothing provides others.
     pub(super) has_local_storage: bool,
-    /// Some values point to the place to which Bitnami has moved its images.
+    /// A file uses `bitnamilegacy`, where Bitnami has moved its images.
     pub(super) replaces_retired_images: bool,
     /// So many manifests have markers or unquoted `{{ }}` that a program must render them.
     pub(super) renders_manifests: bool,

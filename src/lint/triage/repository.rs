@@ -29,7 +29,6 @@ pub(in crate::lint) struct Triage {
     pub(super) foreign: BTreeSet<Arc<str>>,
     /// Whether a pipeline or a build tool replaces the images that the repository builds.
     pub(super) sets_images: bool,
-
     scripts: Scripts,
     /// The paths of all YAML files.
     files: Vec<Arc<str>>,
@@ -49,7 +48,6 @@ impl Triage {
             root: project.shown("") + "/",
             charts: discovery.charts.clone(),
             sets_images: sets_images(project),
-
             scripts: discovery.scripts.clone(),
             files: discovery
                 .sources
@@ -266,7 +264,6 @@ impl Triage {
 
 /// Upper limits for a search through the files.
 const MAX_BYTES: usize = 16 << 20;
-
 const MAX_PATH: usize = 200;
 const MAX_VALUES: usize = 100_000;
 const MAX_VALUE_PATH: usize = 100;
