@@ -193,13 +193,10 @@ pub(super) fn hardcoded_namespaces(
 }
 
 fn is_error(rule: &Rule, violation: &Violation) -> bool {
-    let of_case = rule
-        .file
-        .cases
-        .0
-        .iter()
-        .find(|(name, _)| violation.case.as_deref() == Some(name))
-        .and_then(|(_, case)| case.severity);
+    let of_case = violation
+        .case
+        .as_deref()
+        .and_then(|name| rule.case(name)?.severity);
     violation.severity.or(of_case).unwrap_or(rule.file.severity) == Severity::Error
 }
 

@@ -161,17 +161,9 @@ impl Linter<'_> {
         let severity = own.policy.severity(index, self.rules, about);
         // The user chose custom and opt-in rules, so they keep their severity.
         let is_usual = || {
-            let case = rule
-                .file
-                .cases
-                .0
-                .iter()
-                .find(|(name, _)| violation.case.as_deref() == Some(name));
-            [
-                Some(rule.file.default),
-                case.and_then(|(_, case)| case.default),
-            ]
-            .contains(&Some(rule::Default::On))
+            let case = violation.case.as_deref().and_then(|name| rule.case(name));
+            (rule.file.default == rule::Default::On
+                || case.is_some_and(|case| case.default == Some(rule::Default::On)))
                 && rule::embedded::has(&rule.id)
         };
         let is_open = !is_suppressed
