@@ -16,7 +16,11 @@ mod charts;
 mod compact;
 #[path = "schemas/constraints.rs"]
 mod constraints;
-#[expect(unreachable_pub, reason = "only the rule's format is used here")]
+#[expect(
+    dead_code,
+    unreachable_pub,
+    reason = "only the rule's format is used here"
+)]
 #[path = "src/rule/file.rs"]
 mod file;
 #[expect(

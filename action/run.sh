@@ -31,7 +31,7 @@ else
   head -c 1000000 "$summary" | sed '$d'
 fi >>"$GITHUB_STEP_SUMMARY"
 {
-  printf 'findings=%d\n' "$(wc -l <"$json")"
+  printf 'findings=%d\n' "$(grep -c '"hidden":null' "$json" || true)"
   printf 'exit-code=%d\n' "$code"
   printf 'sarif-file=%s\n' "$sarif"
   printf 'json-file=%s\n' "$json"

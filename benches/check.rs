@@ -20,7 +20,7 @@ use seaworthy::manifest::{Object, objects};
 use seaworthy::report::{self, Format, View};
 use seaworthy::rule::Rule;
 use seaworthy::schema;
-use seaworthy::source::{self, Excludes, FilePurpose, SourceKind};
+use seaworthy::source::{self, Excludes, SourceKind};
 use seaworthy::span::SourceId;
 use seaworthy::yaml::{Document, Syntax, Tree};
 
@@ -248,7 +248,7 @@ fn manifest(text: &str) -> Input {
     Input {
         path: "manifest.yaml".into(),
         kind: SourceKind::Manifest,
-        purpose: FilePurpose::default(),
+        purpose: Default::default(),
         syntax: seaworthy::yaml::Syntax::Yaml,
         text: Ok(text.into()),
     }

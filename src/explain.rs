@@ -128,13 +128,6 @@ fn page(rule: &Embedded) -> String {
             "Before version {until}, this rule reports as `{severity}` unless you pass `--preview`.\n"
         );
     }
-    if !file.review_only.is_empty() {
-        let names = file.review_only.join("`, `");
-        let _ = writeln!(
-            page,
-            "When you check a whole repository, the warnings of `{names}` become `info`.\n"
-        );
-    }
     cases(&mut page, file);
     help(&mut page, file);
     examples(&mut page, "Bad example", file.examples.bad.first());

@@ -1,14 +1,13 @@
-//! The pipeline: renders the discovered files, groups them into sets, checks each set, and merges the findings into one report.
+//! The pipeline, from the discovered files to a report. [`Linter::observe`] lists its steps.
 
-mod accepted;
 mod cache;
 mod chart_view;
 mod charts;
+mod comparison;
 mod coverage;
 mod diagnostics;
 mod directives;
 
-mod enforce;
 mod example;
 mod file_policy;
 mod file_set;
@@ -16,18 +15,21 @@ mod finding_builder;
 mod fixes;
 mod history;
 mod kinds;
-mod leftovers;
+
 mod load;
 mod mask;
 mod merge;
 mod object_index;
+mod purpose;
 mod rendered;
 mod report_builder;
 mod requested;
 mod set;
 mod snapshot;
 mod source_map;
-mod triage;
+mod unbuilt;
+mod unused_ignores;
+mod visibility;
 
 use std::collections::BTreeMap;
 use std::mem;
@@ -37,28 +39,32 @@ use std::sync::atomic::AtomicUsize;
 
 use rayon::prelude::*;
 
-use crate::config::{DeclaredCluster, Policy};
+use crate::config::{Baseline, DeclaredCluster, Policy};
 use crate::explain;
-use crate::finding::{Entry, FileSetInfo, Finding, ObjectName, Report, ResolvedLocation, RuleInfo};
+use crate::finding::{
+    Concern, Entry, FilePurpose, FileSetInfo, Finding, Report, ResolvedLocation, RuleInfo,
+};
 use crate::helm::HelmVersion;
 use crate::manifest::{Cluster, ObjectSet};
 use crate::render::{RenderCache, Rendering};
 use crate::rule::Rule;
 use crate::rule::engine::Engine;
 use crate::source::{
-    Discovery, FilePurpose, Project, ProjectFiles, ReadError, SourceKind, absolute, resolved,
+    Discovery, GitSnapshot, Project, ProjectFiles, ReadError, SourceKind, resolved,
 };
 use crate::span::{Location, SourceId};
 use crate::value::Date;
 use crate::yaml::Syntax;
 use charts::Charts;
+use comparison::Base;
 use file_policy::VariantEngine;
 use file_set::{FileSet, GroupedBy};
 use history::History;
 use kinds::DefinitionScan;
 use load::{parse, read};
 use object_index::ObjectIndex;
-use rendered::{KnownFile, Rendered};
+use purpose::Purposes;
+use rendered::{KnownFile, Part, Rendered};
 use report_builder::ReportBuilder;
 use requested::RequestedPaths;
 
@@ -77,12 +83,14 @@ pub struct Linter<'r> {
     today: Date,
     compat: bool,
     engine: Engine<'r>,
-    /// Runs [`set::AS_WRITTEN`].
+    /// Runs the rules that read the inputs of a build as they are written.
     as_written: Engine<'r>,
 
     hashes_lines: bool,
     history: History,
-    triage: Option<triage::Triage>,
+    base: Option<Base>,
+    baseline: Option<&'r Baseline>,
+    are_paths_typed: bool,
     charts_in: Option<PathBuf>,
     helm_version: HelmVersion,
     values: &'r [(PathBuf, String)],
@@ -97,7 +105,7 @@ pub struct Input {
     pub path: Arc<str>,
     /// Its kind, judging by its name and location.
     pub kind: SourceKind,
-    /// Whether it is meant for production.
+    /// What it is for.
     pub purpose: FilePurpose,
     /// How it is parsed.
     pub syntax: Syntax,
@@ -123,14 +131,21 @@ pub type PlaceOf<'p> = dyn Fn(Location) -> ResolvedLocation + 'p;
 /// How many sets are checked before their results are merged. Until then, the results take twice the memory.
 const BATCH_SIZE: usize = 256;
 
+/// The project, ready to be checked.
+struct Loaded<'p> {
+    discovery: &'p Discovery,
+    rendered: &'p Rendered<'p>,
+    purposes: &'p Purposes<'p>,
+    scan: DefinitionScan,
+}
+
 /// The result of checking one set.
 #[derive(Clone, Debug, Default)]
 struct SetResult {
     findings: Vec<Finding>,
-    /// Findings about a missing object. They are dropped if another set has that object.
-    missing: Vec<(Finding, ObjectName)>,
+
     existing: ObjectIndex,
-    leftovers: leftovers::Leftovers,
+
     entries: Vec<Entry>,
     line_hashes: BTreeMap<Arc<str>, BTreeMap<u32, String>>,
     /// The selectors that suppressed a finding.
@@ -166,7 +181,7 @@ impl<'r> Linter<'r> {
         let as_written = wanted
             .iter()
             .copied()
-            .filter(|&rule| set::AS_WRITTEN.contains(&&*rules[rule].id));
+            .filter(|&rule| rules[rule].file.reads.is_some());
         let as_written = Engine::new(rules, as_written.collect());
         let engine = Engine::new(rules, wanted).with_cases(|rule, case| {
             policies
@@ -184,7 +199,9 @@ impl<'r> Linter<'r> {
             engine,
             hashes_lines: false,
             history: History::None,
-            triage: None,
+            base: None,
+            baseline: None,
+            are_paths_typed: false,
             charts_in: None,
             helm_version: HelmVersion::default(),
             values: &[],
@@ -256,11 +273,19 @@ impl<'r> Linter<'r> {
         self
     }
 
-    /// Lowers the warnings to `info` that look intended or harmless. It is meant for a run on a whole repository.
+    /// Hides the findings that a baseline lists.
     #[must_use]
-    pub fn triaging(mut self, discovery: &Discovery) -> Self {
-        self.triage = Some(triage::Triage::new(discovery));
-        self
+    pub fn with_baseline(self, baseline: Option<&'r Baseline>) -> Self {
+        Self { baseline, ..self }
+    }
+
+    /// Says whether a person chose the paths. The name of a directory such as `examples` then does not count for a path inside it.
+    #[must_use]
+    pub fn with_typed_paths(self, are_paths_typed: bool) -> Self {
+        Self {
+            are_paths_typed,
+            ..self
+        }
     }
 
     /// Ignores suppressions that were written for other linters.
@@ -284,76 +309,182 @@ impl<'r> Linter<'r> {
         progress: &(dyn Fn(usize) + Sync),
         observer: &Observer<'_, T>,
     ) -> (Report, Vec<T>) {
-        let (rendered, first) = self.render(discovery);
-        let requested = RequestedPaths::of(discovery, &rendered);
-        let file_sets = FileSet::all(self, discovery, &rendered).into_iter();
-        let (file_sets, around): (Vec<_>, Vec<_>) =
-            file_sets.partition(|file_set| requested.includes(file_set));
-        let charts = Charts::of(discovery, self.charts_in.as_deref());
-        let lint = |file_set: &FileSet| {
-            let inputs = read(discovery, file_set, &first, &rendered);
-            let file_set = &*charts.constrain(file_set, &inputs);
-            let mut sources = file_set.sources.iter().map(|&id| &discovery[id]);
-            let is_apart = sources.any(kinds::has_local_kinds)
-                || file_set.parts.iter().any(|part| part.purpose.is_unapplied);
-            let mut seen = Vec::new();
-            let mut show = |set: &ObjectSet<'_>, name: &str, place: &PlaceOf<'_>| {
-                seen.push(observer(set, name, place));
-            };
-            let mut check = || {
-                let trees = parse(&inputs);
-                let own = if is_apart { inputs.as_slice() } else { &[] };
-                let custom = kinds::with_local_kinds(own, &trees, &first.kinds);
-                set::lint(
-                    self, file_set, &inputs, &trees, custom, &rendered, &mut show,
-                )
-            };
-            let outcome = match self.results {
-                Some(results) => results.set(file_set, &inputs, &first.kinds, self.today, check),
-                None => check(),
-            };
-            progress(requested.count_new(file_set));
-            (requested.filter(file_set, outcome), seen)
+        let (mut rendered, scans) = self.render(discovery);
+        let purposes = Purposes::new(self, &mut rendered);
+        let scan = DefinitionScan::of(scans, &rendered, &purposes, self.results);
+        let sets = FileSet::all(self, discovery, &rendered);
+        let project = Loaded {
+            discovery,
+            rendered: &rendered,
+            purposes: &purposes,
+            scan,
         };
-        let (mut results, mut seen) = (ReportBuilder::default(), Vec::new());
-        for file_sets in file_sets.chunks(BATCH_SIZE) {
-            let outcomes = file_sets.par_iter().map(lint);
-            for (outcome, shown) in outcomes.collect::<Vec<_>>() {
-                results.add(outcome);
-                seen.extend(shown);
-            }
-        }
-        if results.is_anything_missing() {
-            let around = around.par_iter().map(|file_set| {
-                let inputs = read(discovery, file_set, &first, &rendered);
-                set::existing(file_set, &inputs, &parse(&inputs))
-            });
-            let around: Vec<_> = around.collect();
-            around
-                .into_iter()
-                .for_each(|existing| results.add_existing(existing));
-        }
-        results.add(coverage::of_unread(self, discovery));
-        let mut report = results.report(self);
-        self.enforce(&mut report);
+        let requested = RequestedPaths::of(discovery, &rendered);
+        let (located, seen) = self.check(&project, &sets, &requested, progress, observer);
+        let (mut report, _) = located.merge(self);
+        requested.select(&mut report, &sets);
+        let existing = self.compare(&mut report, &rendered);
+        visibility::decide(self, &mut report, existing);
+        report.likely_template = purposes.likely_template(&report.findings, &discovery.charts);
         (report, seen)
     }
 
-    /// Checks an earlier commit. The next run compares its sets with those of this one.
-    pub fn lint_past(&mut self, past: &Discovery, today: &Project) -> Report {
+    /// Checks the commit that a change starts from. Later runs hide what it already had. `name` is how messages call it.
+    pub fn lint_past(
+        &mut self,
+        past: &Discovery,
+        snapshot: &Arc<GitSnapshot>,
+        name: String,
+        today: &Project,
+    ) {
         self.history = History::Recording(Default::default());
-        let report = self.lint(past, &|_| ());
+        let (mut rendered, scans) = self.render(past);
+        let purposes = Purposes::new(self, &mut rendered);
+        let scan = DefinitionScan::of(scans, &rendered, &purposes, self.results);
+        let sets = FileSet::all(self, past, &rendered);
+        let project = Loaded {
+            discovery: past,
+            rendered: &rendered,
+            purposes: &purposes,
+            scan,
+        };
+        let requested = RequestedPaths::of(past, &rendered);
+        let (located, _) = self.check(&project, &sets, &requested, &|_| (), &|_, _, _| ());
+        let (Report { findings, .. }, objects) = located.merge(self);
+        let unparsed = findings
+            .iter()
+            .filter(|finding| finding.facts.concern == Concern::Syntax);
+        let unbuilt = rendered
+            .parts()
+            .filter(|part| !part.is_built())
+            .map(Part::key);
+        let unbuilt = unbuilt
+            .chain(unparsed.map(|finding| (finding.place.path.clone(), None)))
+            .collect();
+        self.base = Some(Base {
+            name,
+            snapshot: snapshot.clone(),
+            project: past.project.clone(),
+            findings,
+            objects,
+            unbuilt,
+        });
         self.history.start_comparing(&|path| {
             let bytes = today
                 .read(&today.path_of(&resolved(Path::new(path)))?)
                 .ok()?;
             Some(String::from_utf8_lossy(&bytes).into_owned())
         });
+    }
+
+    /// Runs the rules on each set that can affect the requested findings, and moves each finding to the place to edit.
+    fn check<T: Send>(
+        &self,
+        project: &Loaded<'_>,
+        sets: &[FileSet],
+        requested: &RequestedPaths<'_>,
+        progress: &(dyn Fn(usize) + Sync),
+        observer: &Observer<'_, T>,
+    ) -> (ReportBuilder, Vec<T>) {
+        let (needed, around) = requested.partition(sets, self.history.is_enabled());
+        let charts = Charts::of(project.discovery, self.charts_in.as_deref());
+        let check_one = |file_set: &&FileSet| {
+            let inputs = read(project, file_set);
+            let file_set = &*charts.constrain(file_set, &inputs);
+            let (mut seen, is_requested) = (Vec::new(), requested.includes(file_set));
+            let mut show = |set: &ObjectSet<'_>, name: &str, place: &PlaceOf<'_>| {
+                seen.extend(is_requested.then(|| observer(set, name, place)));
+            };
+            let mut check = || {
+                let trees = parse(&inputs);
+                let own = if kinds::are_local(project.discovery, file_set, &inputs) {
+                    inputs.as_slice()
+                } else {
+                    &[]
+                };
+                let custom = kinds::with_local_kinds(own, &trees, &project.scan.kinds);
+                set::lint(
+                    self,
+                    file_set,
+                    &inputs,
+                    &trees,
+                    custom,
+                    (project.rendered, project.purposes),
+                    &mut show,
+                )
+            };
+            let result = match self.results {
+                Some(results) => {
+                    results.set(file_set, &inputs, &project.scan.kinds, self.today, check)
+                }
+                None => check(),
+            };
+            progress(requested.count_new(file_set));
+            (requested.mark(file_set, result), seen)
+        };
+        let (mut results, mut seen) = (ReportBuilder::default(), Vec::new());
+        for batch in needed.chunks(BATCH_SIZE) {
+            for (result, shown) in batch.par_iter().map(check_one).collect::<Vec<_>>() {
+                results.add(result);
+                seen.extend(shown);
+            }
+        }
+        if results.is_anything_missing() {
+            let around = around.par_iter().map(|file_set| {
+                let inputs = read(project, file_set);
+                set::existing(file_set, &inputs, &parse(&inputs))
+            });
+            around
+                .collect::<Vec<_>>()
+                .into_iter()
+                .for_each(|existing| results.add_existing(existing));
+        }
+        results.add(coverage::of_unread(self, project.discovery));
+        (results, seen)
+    }
+
+    /// Returns, for each finding, the evidence that the change under review did not cause it. Names what cannot be compared.
+    fn compare(
+        &self,
+        report: &mut Report,
+        rendered: &Rendered<'_>,
+    ) -> Vec<Option<Arc<crate::finding::Evidence>>> {
+        let Some(base) = &self.base else {
+            return Vec::new();
+        };
+        for part in rendered
+            .parts()
+            .filter(|part| part.was_unbuilt && part.is_requested)
+        {
+            report
+                .changes
+                .get_or_insert_default()
+                .not_compared
+                .insert(part.name.clone());
+            if self.policies.iter().any(Policy::is_enforcing) {
+                let reason = format!(
+                    "{} could not be built at {}, so it cannot be compared",
+                    part.name, base.name
+                );
+                report
+                    .coverage
+                    .entries
+                    .push(coverage::gap(&part.file, &reason));
+            }
+        }
         report
+            .coverage
+            .entries
+            .sort_by(|one, other| one.path.cmp(&other.path));
+        let mut failed = rendered
+            .parts()
+            .filter(|part| part.unit.rendering.error.is_some());
+        let breaks_build = failed.any(|part| !base.unbuilt.contains(&part.key()));
+        base.compare(self, &mut report.findings, breaks_build)
     }
 
     /// Reads the files for the first time, and renders what they deploy.
-    fn render<'d>(&self, discovery: &'d Discovery) -> (Rendered<'d>, DefinitionScan) {
+    fn render<'d>(&self, discovery: &'d Discovery) -> (Rendered<'d>, Vec<kinds::FileScan>) {
         for source in discovery.sources.iter().filter(|source| source.is_stdin()) {
             if let Some(path) = &source.project_path
                 && let Ok(text) = source.read()
@@ -377,7 +508,6 @@ impl<'r> Linter<'r> {
                     id: SourceId(id),
                     path: source.path.clone(),
                     kind: source.kind,
-                    purpose: source.purpose,
                 };
                 Some((
                     source.project_path.clone()?,
@@ -386,14 +516,13 @@ impl<'r> Linter<'r> {
                 ))
             });
         let rendered = Rendered::new(self, &discovery.project, &discovery.charts, files);
-        let scan = DefinitionScan::of(readings, &rendered, self.results);
-        (rendered, scan)
+        (rendered, readings)
     }
 
     /// Returns an empty report.
     #[must_use]
     pub fn nothing(&self) -> Report {
-        ReportBuilder::default().report(self)
+        ReportBuilder::default().merge(self).0
     }
 
     /// Checks texts as one set.
@@ -405,11 +534,12 @@ impl<'r> Linter<'r> {
     /// As [`Self::lint_texts`], and passes the set to `show`.
     fn show_texts(&self, mut inputs: Vec<Input>, show: &mut dyn FnMut(&ObjectSet<'_>)) -> Report {
         let project = Project::default();
-        let rendered = Rendered::of_texts(self, &project, &inputs);
+        let mut rendered = Rendered::of_texts(self, &project, &inputs);
+        let purposes = Purposes::new(self, &mut rendered);
         let sources = (0..inputs.len() as u32).map(SourceId).collect();
         let mut file_set = FileSet::new(GroupedBy::Stream, "", sources, self.default_cluster(""));
         file_set.parts = rendered.parts().cloned().collect();
-        rendered.complete(&file_set.sources, &file_set.parts, &mut inputs);
+        rendered.complete(&file_set.sources, &file_set.parts, &purposes, &mut inputs);
         let trees = parse(&inputs);
         let custom = kinds::with_local_kinds(&inputs, &trees, &Arc::default());
         let outcome = set::lint(
@@ -418,26 +548,19 @@ impl<'r> Linter<'r> {
             &inputs,
             &trees,
             custom,
-            &rendered,
+            (&rendered, &purposes),
             &mut |set, _, _| show(set),
         );
         let mut results = ReportBuilder::default();
         results.add(outcome);
-        results.report(self)
+        let (mut report, _) = results.merge(self);
+        visibility::decide(self, &mut report, Vec::new());
+        report
     }
 
     /// The index of the policy for a file: that of the nearest configuration above it.
     fn policy_of(&self, file: &Path) -> usize {
-        if self.policies.len() == 1 {
-            return 0;
-        }
-        let place = absolute(file);
-        let near = |(index, policy): (usize, &Policy)| Some((policy.nearness(&place)?, index));
-        let policies = self.policies.iter().enumerate();
-        policies
-            .filter_map(near)
-            .max()
-            .map_or(0, |(_, index)| index)
+        Policy::nearest(&self.policies, file)
     }
 
     /// The cluster for a file that is not part of a declared one.
@@ -445,13 +568,6 @@ impl<'r> Linter<'r> {
         self.policies[self.policy_of(Path::new(file))]
             .cluster
             .clone()
-    }
-
-    /// The severity that the rule with this ID has without a configuration.
-    #[must_use]
-    pub fn default_severity(&self, id: &str) -> Option<crate::finding::Severity> {
-        let rule = self.rules.iter().find(|rule| *rule.id == *id)?;
-        Some(rule.file.severity)
     }
 
     /// Whether every policy selects all rules.

@@ -183,7 +183,7 @@ fn the_problem_matcher_reads_every_concise_line() {
     let group = |name: &str| usize::try_from(pattern[name].as_u64().unwrap()).unwrap();
 
     let ran = Command::new(env!("CARGO_BIN_EXE_seaworthy"))
-        .args(["check", "--quiet", "--format", "concise", "fixtures/shop"])
+        .args(["check", "--quiet", "--format", "concise", "fixtures/store"])
         .output()
         .unwrap();
     let lines = String::from_utf8(ran.stdout).unwrap();
@@ -198,7 +198,7 @@ fn the_problem_matcher_reads_every_concise_line() {
         .find(|found| &found[group("code")] == "host-pid");
     let builder = builder.unwrap();
     let read = ["file", "line", "column", "severity"].map(|name| &builder[group(name)]);
-    assert_eq!(read, ["fixtures/shop/builder.yaml", "14", "16", "error"]);
+    assert_eq!(read, ["fixtures/store/builder.yaml", "14", "16", "error"]);
 }
 
 /// A machine that runs jobs: a checked-out repository, and the releases of this project.

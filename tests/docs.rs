@@ -208,7 +208,7 @@ fn the_fleet_is_linted_repository_by_repository() {
         git config --global user.email ci@example.org
         for name in one/web two/web two/empty; do
           git init --quiet {here}/forge/$name.git
-          [ $name = two/empty ] || cp -r fixtures/shop {here}/forge/$name.git/deploy
+          [ $name = two/empty ] || cp -r fixtures/store {here}/forge/$name.git/deploy
           git -C {here}/forge/$name.git add .
           git -C {here}/forge/$name.git commit --quiet --allow-empty --message first
         done
@@ -293,7 +293,7 @@ mod real_output {
 
     #[test]
     fn the_picture_is_drawn_from_real_output() {
-        let command = "seaworthy check fixtures/shop/web.yaml";
+        let command = "seaworthy check fixtures/shop/wiki";
         let painted = output(&format!("{command} --format full --color always"));
         let screen = format!("$ {command}\n{painted}");
         let plain = output(&format!("{command} --format full"));

@@ -22,7 +22,7 @@ use seaworthy::finding::{Report, Severity};
 use seaworthy::lint::{Input, Linter};
 use seaworthy::report::{self, Format, View, shown};
 use seaworthy::rule::Rule;
-use seaworthy::source::{self, Excludes, FilePurpose, SourceKind};
+use seaworthy::source::{self, Excludes, SourceKind};
 
 const PAGE: &str = "docs/noise.md";
 
@@ -117,7 +117,7 @@ fn input(path: &Path) -> Input {
     Input {
         path: Arc::from("chart.yaml"),
         kind: SourceKind::Manifest,
-        purpose: FilePurpose::default(),
+        purpose: Default::default(),
         syntax: seaworthy::yaml::Syntax::Yaml,
         text: Ok(fs::read_to_string(path).unwrap().into()),
     }
@@ -133,7 +133,7 @@ fn concise(report: &Report) -> String {
 /// Returns errors and warnings by rule, and adds `info` counts to the rows.
 fn counts(report: &Report, rows: &mut BTreeMap<String, Row>) -> BTreeMap<String, usize> {
     let view = View {
-        show_info: true,
+        show: vec![report::Show::Info],
         ..View::default()
     };
     let mut counts = BTreeMap::new();

@@ -14,7 +14,7 @@ use seaworthy::config::{Configuration, Options, Policy};
 use seaworthy::lint::{Input, Linter};
 use seaworthy::manifest::Cluster;
 use seaworthy::rule::Rule;
-use seaworthy::source::{FilePurpose, SourceKind};
+use seaworthy::source::SourceKind;
 use seaworthy::value::Version;
 
 const VERDICTS: &str = include_str!("oracle/pod-security/verdicts.tsv");
@@ -124,7 +124,7 @@ fn found(rules: &[Rule], cases: &[Case], level: &str, minor: u8) -> Vec<BTreeSet
     let inputs = cases.iter().enumerate().map(|(index, case)| Input {
         path: Arc::from(index.to_string()),
         kind: SourceKind::Manifest,
-        purpose: FilePurpose::default(),
+        purpose: Default::default(),
         syntax: seaworthy::yaml::Syntax::Json,
         text: Ok(case.pod.into()),
     });

@@ -12,7 +12,7 @@ use seaworthy::checks;
 use seaworthy::config::Selection;
 use seaworthy::finding::{Finding, Report, ResolvedLocation};
 use seaworthy::lint::{Input, Linter};
-use seaworthy::source::{FilePurpose, SourceKind};
+use seaworthy::source::SourceKind;
 
 const RULES: &[&str] = &["registry", "readiness-probe-missing"];
 
@@ -36,7 +36,7 @@ fn lint_texts(texts: Vec<(String, String)>) -> Report {
     let inputs = texts.into_iter().map(|(path, text)| Input {
         path: Arc::from(path),
         kind: SourceKind::Manifest,
-        purpose: FilePurpose::default(),
+        purpose: Default::default(),
         syntax: seaworthy::yaml::Syntax::Yaml,
         text: Ok(text.into()),
     });

@@ -82,6 +82,10 @@ fn every_file_is_a_rule(rules: &[Rule]) -> Result<(), Failed> {
 
 /// Rules that are not in the catalogue of other linters' checks, with the reason.
 const OWN: &[(&str, &str)] = &[
+    (
+        "resources-missing",
+        "it combines three rules of the catalogue",
+    ),
     ("chart-value-unused", "no other linter has it"),
     ("build-failed", "others do not build"),
     (
@@ -122,6 +126,12 @@ const OWN: &[(&str, &str)] = &[
         "yaml-not-portable",
         "it takes a parser that knows both what Kubernetes accepts and what YAML 1.2 forbids",
     ),
+];
+
+/// Rules that are `info` here, because nearly all of their findings in public repositories were of no interest.
+const ADVICE: &[&str] = &[
+    "rbac-default-service-account-bound",
+    "rollback-history-missing",
 ];
 
 /// Id, group, severity and default of every rule are decided in one list.
@@ -167,7 +177,8 @@ fn as_in_the_catalogue(rules: &[Rule]) -> Result<(), Failed> {
                 && [": ", ": on, "]
                     .iter()
                     .any(|before| changes.contains(&format!("{before}{ours}")));
-            if entry[what] != ours && !is_changed {
+            let is_advice = what == "severity" && ADVICE.contains(&&*rule.id);
+            if entry[what] != ours && !is_changed && !is_advice {
                 wrong.push(format!(
                     "`{}`: {what} is {ours} here and {} there",
                     rule.id, entry[what]

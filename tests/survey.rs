@@ -81,7 +81,7 @@ fn dangers(document: &Document<'_>) -> Vec<String> {
 }
 
 const INPUTS: &[&str] = &[
-    "fixtures/shop",
+    "fixtures/store",
     "fixtures/platforms",
     "fixtures/broken",
     "fixtures/chart",
@@ -117,7 +117,7 @@ fn the_page_is_well_formed_and_needs_nothing_but_itself() {
 /// Of <https://www.w3.org/TR/CSP3/>: the style of a page is known by the SHA-256 of its text, in Base64.
 #[test]
 fn the_policy_allows_only_the_pages_own_style() {
-    let html = survey(&["--format", "html", "fixtures/shop"]).stdout;
+    let html = survey(&["--format", "html", "fixtures/store"]).stdout;
     let style = html.split_once("<style>").unwrap().1;
     let style = style.split_once("</style>").unwrap().0;
     let policy = html
@@ -422,7 +422,7 @@ fn a_page_is_written_to_the_given_path() {
             .starts_with("<!DOCTYPE html>")
     );
     let nowhere = folder.path().join("no/such/folder.html");
-    let ran = survey(&["--output", nowhere.to_str().unwrap(), "fixtures/shop"]);
+    let ran = survey(&["--output", nowhere.to_str().unwrap(), "fixtures/store"]);
     assert_eq!(ran.code, Some(2));
     assert!(ran.stderr.contains("cannot write"), "{}", ran.stderr);
 }

@@ -1,7 +1,6 @@
 summary: Backup schedule is suspended
 severity: warning
 default: on
-review-only: [cron-job]
 since: 0.1.0
 docs: |
   A schedule that is paused for a migration or a restore is easy to forget. Nothing fails and no alert fires, but the

@@ -1,7 +1,6 @@
 summary: Backups are stored in the cluster that they protect
 severity: error
 default: on
-review-only: [name]
 since: 0.1.0
 docs: |
   A backup in an object store on the cluster's own disks is lost together with the original. Velero's quick start

@@ -2,7 +2,7 @@ summary: Platform components form a dependency cycle
 severity: error
 default: on
 since: 0.1.0
-review-only: [bootstrap-cycle]
+concern: function
 docs: |
   Components that depend on each other work as long as they are already running. After a full outage or on a new
   cluster, none of them can start first. For example, a storage driver is pulled from a registry that needs a volume

@@ -2,7 +2,6 @@ summary: CI runner shares nodes or a namespace with applications
 severity: warning
 default: on
 since: 0.1.0
-review-only: [namespace, nodes, taint]
 docs: |
   Builds come in bursts, hold credentials and run unreviewed code. On production nodes they share the CPU, page cache,
   disk and kernel. A build that fills the disk gets applications evicted. In a production namespace, one broad role

@@ -1,7 +1,6 @@
 summary: Builds run in privileged containers
 severity: warning
 default: on
-review-only: [daemon, gitlab-runner, ci-runner-privileged]
 since: 0.1.0
 docs: |
   Docker in Docker needs a privileged container, which has full access to the node. A merge request or a dependency's

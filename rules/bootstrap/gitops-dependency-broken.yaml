@@ -2,7 +2,7 @@ summary: GitOps dependency can never be satisfied
 severity: error
 default: on
 since: 0.1.0
-review-only: [missing, suspended]
+concern: function
 docs: |
   `dependsOn` sets the order in which Flux builds a cluster. An object with a missing or circular dependency never
   starts. You might not notice until you rebuild the cluster.

@@ -2,7 +2,6 @@ summary: GitOps reconciliation is suspended
 severity: warning
 default: on
 since: 0.1.0
-review-only: [flux, argo-cd]
 docs: |
   A suspension that is committed to Git applies to every cluster built from the repository. Changes are reviewed and
   merged but never applied, and the cluster silently drifts from Git.

@@ -1,8 +1,8 @@
 summary: GitOps source is hosted in the cluster that it deploys
 severity: error
 default: on
-review-only: [part]
 since: 0.1.0
+concern: function
 docs: |
   A GitOps controller rebuilds the cluster from its repository. If the Git server runs in that cluster, a new cluster
   has nothing to read. You also cannot fix a broken ingress or storage class with a commit.

@@ -1,7 +1,6 @@
 summary: Platform component has no pinned version
 severity: warning
 default: on
-review-only: [node-image]
 since: 0.1.0
 docs: |
   A chart without a version or a base on the `main` branch changes over time. A rebuilt cluster runs different software
@@ -10,7 +9,8 @@ docs: |
   Pin versions, tags or digests. Use Renovate or Dependabot to update them through pull requests.
 
   The rule checks charts in Flux, Argo CD and the k3s Helm controller, `OCIRepository` sources, kustomization URLs and
-  the Kubernetes version in kops. A range within one major version (`~1.4`, `1.x`) has severity `info`. Git sources of
+  the Kubernetes version in kops. A version range (`~1.4`, `>=1.0`) has severity `info`, and so has a
+  release that Flux or Argo CD does not deploy, if they deploy others (`not-deployed`). Git sources of
   Flux and Argo CD are not checked, because your own repository normally follows a branch.
 
   `node-image` reports a Karpenter alias with `@latest`.
@@ -29,6 +29,7 @@ cases:
       pin the Kubernetes version:
       spec:
         kubernetesVersion: 1.34.1
+  not-deployed: { severity: info }
 examples:
   bad:
     - |

@@ -1,7 +1,6 @@
 summary: Ceph uses every empty disk on the nodes
 severity: warning
 default: on
-review-only: [wipe]
 since: 0.1.0
 docs: |
   With `useAllNodes` and `useAllDevices`, the operator formats every empty disk on every node, even disks that you added

@@ -2,7 +2,6 @@ summary: Ceph erasure coding is unsafe or unsupported
 severity: error
 default: on
 since: 0.1.0
-review-only: [chunks]
 docs: |
   With one coding chunk, a pool has no redundancy left after one host fails. Ceph keeps accepting writes, and a second
   failure during recovery loses them. Rook's documentation calls this extremely risky. Use at least two data chunks and

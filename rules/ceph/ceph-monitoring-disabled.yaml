@@ -2,7 +2,6 @@ summary: Ceph is not monitored
 severity: warning
 default: on
 since: 0.1.0
-review-only: [unwatched]
 docs: |
   A failed disk, a nearly full OSD or a missing monitor appears only in Ceph's status output. Rook sets up Prometheus
   monitoring and alerts only if `monitoring.enabled` is true. The default is false.
@@ -18,7 +17,7 @@ help: |
   monitoring:
     enabled: true
 cases:
-  unwatched: {}
+  unwatched: { severity: info }
   no-prometheus: { severity: info }
   metrics: { help: "remove `metricsDisabled`" }
 
@@ -30,7 +29,7 @@ examples:
       metadata: { name: rook-ceph, namespace: rook-ceph }
       spec:
         monitoring: { enabled: false }
-        #                      ^^^^^ Ceph cluster `rook-ceph` is not monitored
+        #                      ^^^^^ info: Ceph cluster `rook-ceph` is not monitored
       ---
       apiVersion: monitoring.coreos.com/v1
       kind: Prometheus

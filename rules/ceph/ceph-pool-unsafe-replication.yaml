@@ -2,7 +2,6 @@ summary: Ceph pool has too few replicas
 severity: error
 default: on
 since: 0.1.0
-review-only: [unsafe-allowed]
 docs: |
   A Ceph pool needs three replicas to survive a disk failure safely. The rule checks pool objects and the values of
   Rook's chart.

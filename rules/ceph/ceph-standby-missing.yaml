@@ -2,7 +2,6 @@ summary: Ceph daemon has no standby
 severity: warning
 default: on
 since: 0.1.0
-review-only: [manager, gateway]
 docs: |
   A daemon without a standby is unavailable until Kubernetes restarts it. A failed manager stops the dashboard and new
   CephFS volumes. A failed gateway stops all requests, and a failed metadata server stops all file access.

@@ -2,11 +2,12 @@ summary: Change will not be applied automatically
 severity: warning
 default: on
 since: 0.1.0
+concern: function
 docs: |
   The change is under a suspended Flux object, or under an Argo CD Application without automated sync. Merging it does
   nothing. It is applied later, together with all other changes that have waited.
 
-  Resume or sync after the merge. If you always sync by hand, ignore the case `manual-sync`.
+  Resume or sync after the merge. Many teams always sync by hand, so the case `manual-sync` has severity `info`.
 
   The case `ignored` is an object that Flux skips because of its `reconcile` or `ssa` annotation.
 
@@ -14,11 +15,10 @@ docs: |
 links:
   - https://argo-cd.readthedocs.io/en/stable/user-guide/auto_sync/
 
-concern: function
 help: remove `suspend` when the change can be applied
 cases:
   suspended: {}
-  manual-sync: { help: run `argocd app sync` after the merge }
+  manual-sync: { severity: info, help: run `argocd app sync` after the merge }
   ignored: { help: "remove the annotation, or apply the change by hand" }
 
 examples:
@@ -51,7 +51,7 @@ examples:
           source: { repoURL: "https://git.example/platform.git", path: shop }
           destination: { name: in-cluster, namespace: shop }
           syncPolicy: { automated: { enabled: false } }
-          #                                   ^^^^^ Application `shop` needs a manual sync to apply the change to ConfigMap `env`
+          #                                   ^^^^^ info: Application `shop` needs a manual sync to apply the change to ConfigMap `env`
       path: cluster/shop.yaml
       files:
         shop/env.yaml: |

@@ -2,6 +2,7 @@ summary: Running pods do not get the changed configuration
 severity: warning
 default: on
 since: 0.1.0
+concern: function
 docs: |
   The change edits a ConfigMap or Secret that a container reads through environment variables or a `subPath` mount.
   Neither is updated while the pod runs, and the change does not restart the pod. The new value takes effect at some
@@ -16,7 +17,6 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/configuration/configmap/#mounted-configmaps-are-updated-automatically
 
-concern: function
 help: run `kubectl rollout restart`, or add a checksum annotation to the pod template
 
 examples:

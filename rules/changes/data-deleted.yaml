@@ -2,6 +2,7 @@ summary: Change deletes data as a side effect
 severity: error
 default: on
 since: 0.1.0
+concern: function
 docs: |
   Flux and Argo CD delete objects that are no longer in their output. A renamed release, a new namespace, a changed value or
   a removed line of a kustomization can therefore delete a PersistentVolumeClaim, Namespace, CRD or database. The diff
@@ -16,7 +17,6 @@ docs: |
 links:
   - https://fluxcd.io/flux/components/kustomize/kustomizations/#prune
 
-concern: function
 help: protect the object from pruning in an earlier commit
 cases:
   pruned: {}

@@ -2,6 +2,8 @@ summary: Selector no longer matches after the change
 severity: warning
 default: on
 since: 0.1.0
+concern: function
+class: selector
 docs: |
   A Service, NetworkPolicy, PodDisruptionBudget, ServiceMonitor or PodMonitor selected an object before the change,
   and no longer does. The pods lose their traffic, protection or metrics without any error.
@@ -15,7 +17,6 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
 
-concern: function
 help: keep the old label, or change the selector to match
 
 examples:

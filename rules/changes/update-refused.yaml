@@ -2,6 +2,7 @@ summary: API server refuses the update
 severity: error
 default: on
 since: 0.1.0
+concern: function
 docs: |
   Some fields cannot change once an object exists, such as a selector, a `roleRef` or the template of a Job. After the
   change is merged, every deployment fails until the object is deleted.
@@ -16,7 +17,6 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#label-selector-updates
 
-concern: function
 help: give the object a new name, or delete it first
 cases:
   immutable: {}

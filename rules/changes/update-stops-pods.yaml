@@ -2,6 +2,7 @@ summary: Change stops all pods of a workload
 severity: warning
 default: on
 since: 0.1.0
+concern: function
 docs: |
   With `replicas: 0`, a workload stops. With the strategy `Recreate`, each rollout stops all pods before it starts new
   ones. Both are easy to miss if they come from a patch or from the values of a chart.
@@ -13,7 +14,6 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#recreate-deployment
 
-concern: function
 help: keep at least one replica, unless the downtime is intended
 cases:
   scaled-to-zero: {}

@@ -1,7 +1,6 @@
 summary: API server has no audit log or audit policy
 severity: warning
 default: on
-review-only: [log-path]
 since: 0.1.0
 docs: |
   Only the audit log shows which user deleted a namespace or read a Secret, and you cannot enable it retroactively. It

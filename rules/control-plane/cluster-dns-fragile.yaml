@@ -2,7 +2,6 @@ summary: Cluster DNS is not highly available
 severity: warning
 default: on
 since: 0.1.0
-review-only: [single]
 docs: |
   Almost every connection starts with a DNS lookup, so a CoreDNS outage affects all applications. A single pod is
   interrupted by updates and node drains. Replicas on one node fail together. Without a priority class, they are evicted

@@ -2,7 +2,6 @@ summary: Control plane has one member or an even number
 severity: error
 default: on
 since: 0.1.0
-review-only: [single]
 docs: |
   etcd needs a majority of its members, and by default it runs on the control-plane nodes. With one member, each upgrade
   or machine failure stops scheduling, scaling and recovery. Two members are worse, because both must be up. Four

@@ -67,7 +67,7 @@ examples:
           - name: kube-controller-manager
             image: registry.k8s.io/kube-controller-manager:v1.34.2
             command: [kube-controller-manager, --root-ca-file=/pki/readme.txt, --use-service-account-credentials=true]
-      #                                        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-controller-manager` might be misconfigured: `--root-ca-file` is `/pki/readme.txt`
+      #                                        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ possible: `kube-controller-manager` might be misconfigured: `--root-ca-file` is `/pki/readme.txt`
   good:
     - |
       apiVersion: v1

@@ -1,7 +1,6 @@
 summary: Corefile has a missing, removed or looping plugin
 severity: warning
 default: on
-review-only: [missing]
 since: 0.1.0
 docs: |
   The cluster's Corefile needs these plugins:

@@ -3,6 +3,7 @@ severity: error
 default: on
 since: 0.1.0
 concern: function
+class: value
 docs: |
   Up to `v1beta3`, `extraArgs` and `kubeletExtraArgs` are mappings. In `v1beta4`, they are lists of `name` and `value`.
   kubeadm rejects a file that uses the other form, so the node cannot be created or joined.

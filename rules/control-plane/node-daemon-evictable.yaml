@@ -1,7 +1,6 @@
 summary: Critical node daemon can be evicted or misses nodes
 severity: warning
 default: on
-review-only: [update]
 since: 0.1.0
 docs: |
   Every node needs its network plugin, kube-proxy, CSI drivers and DNS cache. Without a priority class, these daemons
@@ -23,7 +22,7 @@ help: |
 cases:
   priority: {}
   toleration: {}
-  update: { help: "set `maxUnavailable` to 1, or to at most 10%" }
+  update: { severity: info, help: "set `maxUnavailable` to 1, or to at most 10%" }
 
 examples:
   bad:
@@ -48,7 +47,7 @@ examples:
         updateStrategy:
           rollingUpdate:
             maxUnavailable: 100%
-      #                     ^^^^ DaemonSet `kube-proxy` interrupts Service routing on 100% of nodes during updates
+      #                     ^^^^ info: DaemonSet `kube-proxy` interrupts Service routing on 100% of nodes during updates
         template:
           metadata: { labels: { k8s-app: kube-proxy } }
           spec:

@@ -2,7 +2,6 @@ summary: Container hides the failure of its command
 severity: warning
 default: on
 since: 0.1.0
-review-only: [ignored]
 docs: |
   Kubernetes detects a failure from the exit code of the container's main process. A script can hide it in two ways:
 

@@ -1,7 +1,6 @@
 summary: Container writes its log to a file
 severity: warning
 default: on
-review-only: [node]
 since: 0.1.0
 formerly: [logs-to-files]
 docs: |
@@ -22,7 +21,7 @@ help: log to standard output
 cases:
   file: {}
   read: { severity: info }
-  node: {}
+  node: { severity: info }
 
 examples:
   bad:
@@ -47,7 +46,7 @@ examples:
               - name: legacy
                 image: registry.example/legacy:1.4.2
                 volumeMounts: [{ name: logs, mountPath: /srv/logs }]
-                #                                       ^^^^^^^^^ container `legacy` logs to `/var/log/legacy` on its node
+                #                                       ^^^^^^^^^ info: container `legacy` logs to `/var/log/legacy` on its node
             volumes: [{ name: logs, hostPath: { path: /var/log/legacy, type: DirectoryOrCreate } }]
             #                                         --------------- host path set here
     - |

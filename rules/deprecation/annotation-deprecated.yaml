@@ -2,7 +2,7 @@ summary: Annotation or node label is deprecated
 severity: warning
 default: on
 since: 0.1.0
-review-only: [storage-class, node-label, apparmor]
+concern: function
 docs: |
   When a field replaces an annotation, the annotation silently stops working a few releases later. For example, seccomp
   annotations have no effect since 1.27.

@@ -2,6 +2,7 @@ summary: API version is deprecated
 severity: warning
 default: on
 since: 0.1.0
+concern: function
 docs: |
   The object still works, but a future Kubernetes release will reject it. Migrate now so that it does not block a
   cluster upgrade.

@@ -2,7 +2,6 @@ summary: API version is no longer served
 severity: error
 default: on
 since: 0.1.0
-review-only: [before-upgrade]
 docs: |
   Kubernetes removes beta APIs a few releases after their replacement. `kubectl apply` then fails with
   `no matches for kind`. A Helm release with such an object needs `helm mapkubeapis` before you can upgrade or delete

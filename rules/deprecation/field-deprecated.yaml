@@ -2,6 +2,7 @@ summary: Field is deprecated
 severity: warning
 default: on
 since: 0.1.0
+concern: function
 docs: |
   Stable APIs keep their deprecated fields, but these might have no effect.
 

@@ -2,13 +2,13 @@ summary: Volume plugin was removed from Kubernetes
 severity: error
 default: on
 since: 0.1.0
-review-only: [csi-migrated]
+concern: function
 docs: |
   CSI drivers have replaced the built-in volume plugins. A pod with a `glusterfs`, `cephfs` or `rbd` volume is accepted
   with a warning but never starts. `gitRepo`, which ran `git` as root on the node, is disabled since 1.33.
 
   EBS, Azure Disk, Cinder, GCE Persistent Disk, vSphere and Portworx volumes are redirected to their CSI driver. They
-  work only if that driver is installed (case `csi-migrated`, a warning).
+  work only if that driver is installed (case `csi-migrated`, severity `info`).
 links:
   - https://kubernetes.io/docs/concepts/storage/volumes/
   - https://kubernetes.io/blog/2022/12/13/storage-in-tree-to-csi-migration-status-update-1.26/
@@ -19,7 +19,7 @@ target: object
 server: warns
 silences: [dev-storage-provisioner]
 cases:
-  csi-migrated: { severity: warning }
+  csi-migrated: { severity: info }
 
 examples:
   bad:
@@ -46,7 +46,7 @@ examples:
         capacity: { storage: 10Gi }
         accessModes: [ReadWriteOnce]
         awsElasticBlockStore: { volumeID: vol-0a1b2c3d, fsType: ext4 }
-      # ^^^^^^^^^^^^^^^^^^^^ warning: PersistentVolume `data` uses `awsElasticBlockStore`, which needs a CSI driver since 1.25
+      # ^^^^^^^^^^^^^^^^^^^^ info: PersistentVolume `data` uses `awsElasticBlockStore`, which needs a CSI driver since 1.25
       ---
       apiVersion: storage.k8s.io/v1
       kind: StorageClass

@@ -2,7 +2,6 @@ summary: Argo CD ignores this object
 severity: warning
 default: on
 since: 0.1.0
-review-only: [label]
 docs: |
   Argo CD finds its ConfigMaps by the label `app.kubernetes.io/part-of: argocd`. Without it, `argocd-cm` and similar
   ConfigMaps are ignored, so logins, policies and known hosts keep their defaults. `argocd-notifications-cm` is read by

@@ -2,7 +2,6 @@ summary: Component is no longer maintained
 severity: warning
 default: on
 since: 0.1.0
-review-only: [dashboard-account]
 docs: |
   Unmaintained components get no security fixes. The rule reports where they are deployed or granted permissions.
 

@@ -2,7 +2,6 @@ summary: OpenShift SCC allows privileged containers
 severity: warning
 default: on
 since: 0.1.0
-review-only: [privileged]
 docs: |
   A SecurityContextConstraints (SCC) object limits the pods of its users and groups. With
   `allowPrivilegedContainer: true`, anyone who can use it can become root on every node. OpenShift's built-in

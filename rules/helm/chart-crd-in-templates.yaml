@@ -2,6 +2,7 @@ summary: Chart templates contain both a CRD and its resources
 severity: warning
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   Helm looks up the kind of every object before it creates any of them. If the CRD is one of the chart's templates,
   installing on a new cluster fails with `no matches for kind`. Tests miss this if their cluster already has the CRD.

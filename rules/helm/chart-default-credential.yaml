@@ -25,14 +25,14 @@ examples:
       data:
         cloud-username: YWRtaW4=
         cloud-password: Y2hhbmdlbWU=
-      # ^^^^^^^^^^^^^^ `cloud-password` of Secret `cloud` is a well-known default password
+        #               ^^^^^^^^^^^^ `cloud-password` of Secret `cloud` is a well-known default password
     - |
       apiVersion: v1
       kind: Secret
       metadata: { name: store, labels: { app.kubernetes.io/managed-by: Helm } }
       stringData:
         MYSQL_ROOT_PASSWORD: Change-Me
-      # ^^^^^^^^^^^^^^^^^^^ `MYSQL_ROOT_PASSWORD` of Secret `store` is a well-known default password
+        #                    ^^^^^^^^^ `MYSQL_ROOT_PASSWORD` of Secret `store` is a well-known default password
   good:
     - |
       # A unique password, a user name, and a placeholder.

@@ -2,6 +2,7 @@ summary: Chart dependency has no upper version bound
 severity: warning
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   `helm dependency update` fetches the newest matching version. With `*`, `>=1.0.0` or no version, the next build might
   include a new major version with different values and defaults.

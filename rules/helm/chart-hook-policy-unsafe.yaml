@@ -1,8 +1,8 @@
 summary: Helm hook has an invalid event or unsafe cleanup
 severity: error
 default: opt-in
-review-only: [ttl-zero]
 since: 0.1.0
+concern: function
 docs: |
   An object with `helm.sh/hook` is not part of the release. Helm creates it at the events that the annotation lists.
 

@@ -1,8 +1,9 @@
 summary: "`Chart.yaml` is invalid or outdated"
 severity: warning
 default: on
-review-only: [number]
 since: 0.1.0
+concern: function
+class: value
 docs: |
   `Chart.yaml` needs a name and a semantic version, and its type must be `application` or `library`. Otherwise
   `helm install` and `helm package` reject the chart.
@@ -14,7 +15,7 @@ links:
 target: document
 help: correct the field, and put versions in quotes
 cases:
-  number: {}
+  number: { severity: info }
   api-version-v1: { severity: info, help: "set `apiVersion: v2` and move `requirements.yaml` into `dependencies`" }
 examples:
   bad:
@@ -26,7 +27,7 @@ examples:
       type: app
       #     ^^^ chart type `app` is invalid
       appVersion: 1.10
-      #           ^^^^ Helm reads the unquoted version `1.10` as `1.1`
+      #           ^^^^ info: Helm reads the unquoted version `1.10` as `1.1`
     - |
       apiVersion: v1
       #           ^^ info: chart uses the Helm 2 format `apiVersion: v1`

@@ -2,6 +2,7 @@ summary: Chart template has a fixed namespace
 severity: warning
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   An object with a fixed namespace does not follow `helm install --namespace`. It ends up apart from the rest of the release, or
   the installation fails because that namespace does not exist. In the subjects of a binding, a fixed namespace grants the

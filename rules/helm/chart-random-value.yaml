@@ -2,6 +2,7 @@ summary: Template generates a new value on every upgrade
 severity: warning
 default: on
 since: 0.1.0
+concern: function
 docs: |
   Functions such as `randAlphaNum`, `genCA` and `now` return a new value each time the chart is rendered. An upgrade then
   replaces a generated password, while the database still expects the old one.

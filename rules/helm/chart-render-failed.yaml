@@ -1,8 +1,9 @@
 summary: Helm chart cannot be rendered
 severity: error
-concern: function
 default: on
 since: 0.1.0
+concern: function
+class: build
 docs: |
   Helm stops at the first template that fails, and then installs nothing. The cause can be a syntax error, a value of the wrong
   type, output that is not YAML, or values that the chart rejects.

@@ -2,6 +2,7 @@ summary: Immutable field contains a chart version label
 severity: error
 default: on
 since: 0.1.0
+concern: function
 docs: |
   A label with the chart or application version changes with each release. The selector of a Deployment, StatefulSet,
   DaemonSet or ReplicaSet cannot change, so the next upgrade fails with `spec.selector: field is immutable`. The same

@@ -2,6 +2,7 @@ summary: Template reads a value that is not defined
 severity: warning
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   An undefined value prints as an empty string. The field then has no value, and users of the chart cannot see from
   `values.yaml` that they should set it. Often the name in the template is misspelled.

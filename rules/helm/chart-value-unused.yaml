@@ -2,6 +2,7 @@ summary: Chart value has no effect
 severity: warning
 default: on
 since: 0.1.0
+concern: function
 docs: |
   Helm accepts any key in a values file. If no template reads the key, the setting silently does nothing and the default stays in
   effect. This happens after a typo, after wrong indentation, and when a new version of the chart renames a key.

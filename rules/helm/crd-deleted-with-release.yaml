@@ -2,6 +2,7 @@ summary: CRD is deleted with the Helm release
 severity: info
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   A CustomResourceDefinition in `templates/` is part of the release. `helm uninstall` deletes it, and so does an upgrade
   that disables it. Kubernetes then deletes every object of that kind in all namespaces, such as all certificates or

@@ -2,6 +2,7 @@ summary: Chart upgrade changes an immutable Job template
 severity: warning
 default: on
 since: 0.1.0
+concern: function
 docs: |
   A Job's pod template cannot change, and a finished Job stays in the cluster. If the template contains a version or a
   configuration checksum, the next upgrade fails with `spec.template: field is immutable`.

@@ -2,6 +2,7 @@ summary: Annotation is probably misspelled
 severity: warning
 default: on
 since: 0.1.0
+concern: function
 docs: |
   Kubernetes accepts any annotation, and controllers silently ignore misspelled ones. The redirect, size limit,
   certificate or hook then never takes effect.

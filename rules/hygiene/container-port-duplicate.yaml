@@ -1,8 +1,8 @@
 summary: Pod has a duplicate port or container name
 severity: error
 default: on
-review-only: [number, name-across]
 since: 0.1.0
+concern: function
 docs: |
   The containers of a pod share one network, so only one can listen on each port. One container can list the same number
   under two names.

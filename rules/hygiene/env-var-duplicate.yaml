@@ -1,8 +1,8 @@
 summary: Environment variable is set twice
 severity: warning
 default: on
-review-only: [env-var-duplicate]
 since: 0.1.0
+concern: function
 docs: |
   If `env` has two entries with the same name, the container gets the last one. Editing the first has no effect.
   Server-side apply, which Argo CD and Flux use, might reject the object or drop one entry later.

@@ -2,6 +2,7 @@ summary: Keys are not sorted
 severity: info
 default: opt-in
 since: 0.1.0
+reads: written
 docs: |
   A consistent key order makes manifests easier to compare. The rule expects `apiVersion`, `kind`, `metadata` and
   `spec`, then alphabetical order. It reports the first misplaced key of each mapping.

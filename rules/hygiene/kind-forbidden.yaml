@@ -2,6 +2,7 @@ summary: Object has a forbidden kind
 severity: error
 default: on
 since: 0.1.0
+concern: function
 docs: |
   Use this rule to ban kinds, for example plain Secrets or the resources of an operator that you are retiring. It
   reports nothing until you set the `forbidden` parameter.

@@ -2,7 +2,7 @@ summary: Value is an unfilled placeholder
 severity: warning
 default: on
 since: 0.1.0
-review-only: [braces]
+concern: function
 docs: |
   The API server accepts placeholders such as `CHANGEME`, `REPLACE_ME` and `TODO` as real values.
 
@@ -23,6 +23,7 @@ cases:
   word: {}
   template: {}
   braces: {}
+  chart-default: { severity: info }
 
 examples:
   bad:

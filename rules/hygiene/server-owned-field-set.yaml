@@ -2,7 +2,6 @@ summary: Manifest sets a field that the server manages
 severity: warning
 default: on
 since: 0.1.0
-review-only: [status, cluster-ip, last-applied]
 docs: |
   Output of `kubectl get -o yaml` contains fields that belong to the source cluster. Remove them before you commit it.
 
@@ -25,10 +24,10 @@ target: object
 help: remove the fields that were copied from the cluster
 cases:
   metadata: {}
-  last-applied: {}
-  status: {}
+  last-applied: { severity: info }
+  status: { severity: info }
   owner-references: {}
-  cluster-ip: {}
+  cluster-ip: { severity: info }
   finalizer: {}
 
 examples:
@@ -43,7 +42,7 @@ examples:
       # ^^^^^^^^^^^^^^^ Service `web` sets the server-managed `resourceVersion`, `creationTimestamp`
         annotations:
           kubectl.kubernetes.io/last-applied-configuration: '{"apiVersion":"v1"}'
-        # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Service `web` contains kubectl's `last-applied-configuration`
+        # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: Service `web` contains kubectl's `last-applied-configuration`
         ownerReferences:
       # ^^^^^^^^^^^^^^^ Service `web` is garbage-collected unless its owner's `uid` exists
           - { apiVersion: apps/v1, kind: Deployment, name: web, uid: 1b4e28ba-2fa1-11d2-883f-0016d3cca427 }
@@ -51,12 +50,12 @@ examples:
         #            ^^^^^^^^^^^^^^^^^^ Service `web` has the finalizer `foregroundDeletion` from a deletion in progress
       spec:
         clusterIP: 10.96.12.7
-        #          ^^^^^^^^^^ Service `web` has the address `10.96.12.7` from another cluster
+        #          ^^^^^^^^^^ info: Service `web` has the address `10.96.12.7` from another cluster
         clusterIPs: [10.96.12.7]
         selector: { app: web }
         ports: [{ port: 80 }]
       status:
-      #^^^^^ Service `web` sets `status`, which the API server ignores
+      #^^^^^ info: Service `web` sets `status`, which the API server ignores
         loadBalancer: { ingress: [{ ip: 203.0.113.7 }] }
     - |
       apiVersion: v1

@@ -22,7 +22,6 @@ peers:
   kubescape: [C-0081, C-0090, C-0091]
 
 target: container
-concern: fitness
 help: |
   upgrade to a maintained version:
   image: registry.k8s.io/ingress-nginx/controller:v1.13.3

@@ -2,6 +2,7 @@ summary: Container has no image
 severity: error
 default: on
 since: 0.1.0
+class: value
 docs: |
   The API server rejects a pod that has a container without an image. The usual cause is an empty template value.
 

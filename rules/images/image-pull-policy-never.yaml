@@ -2,7 +2,6 @@ summary: Image pull policy is `Never`
 severity: warning
 default: on
 since: 0.1.0
-review-only: [image-pull-policy-never]
 docs: |
   With `imagePullPolicy: Never`, the kubelet uses only images that are already on the node. On a new node, or after
   image garbage collection, the pod stays in `ErrImageNeverPull`. The setting is usually left over from `kind load` or

@@ -2,6 +2,8 @@ summary: Image reference is invalid
 severity: error
 default: on
 since: 0.1.0
+concern: function
+class: value
 docs: |
   An image reference has the form `[registry/]name[:tag][@digest]`, with a lowercase name. The API server accepts almost
   any text, but the pod then fails with `InvalidImageName`. The usual cause is an empty template value, as in `app:`,

@@ -14,6 +14,7 @@ docs: |
     run-once Jobs and pods that always pull.
   - `major-only` (opt-in) reports bare major versions such as `redis:8`. `v3` counts only for official Docker Hub
     images, because elsewhere it is usually a build number.
+  - `chart-default` (info): the tag is a default of a chart, which its users and its release pipeline replace.
 links:
   - https://kubernetes.io/docs/concepts/containers/images/#image-names
   - https://kubernetes.io/docs/concepts/configuration/overview/
@@ -39,6 +40,7 @@ params:
     production, qa, release, stage, staging, test, uat, alpine]
 cases:
   major-only: { severity: info, default: opt-in }
+  chart-default: { severity: info }
 
 examples:
   bad:
@@ -123,6 +125,24 @@ examples:
             # A node that has an image of this tag does not pull another one.
             image: registry.example/report:main
             #                              ^^^^ image `registry.example/report` uses the mutable tag `main`
+    - path: web/values.yaml
+      text: |
+        tag: latest
+        #    ^^^^^^ info: image `registry.example/web` uses the mutable tag `latest`
+      files:
+        web/Chart.yaml: |
+          apiVersion: v2
+          name: web
+          version: 1.0.0
+        web/templates/pod.yaml: |
+          apiVersion: v1
+          kind: Pod
+          metadata: { name: web }
+          spec:
+            containers:
+              - name: web
+                image: registry.example/web:{{ .Values.tag }}
+                #                              ----------- rendered here
   good:
     - |
       # The image follows the OpenShift version.

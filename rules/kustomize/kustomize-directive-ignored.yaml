@@ -2,6 +2,7 @@ summary: Kustomize does not apply the patch directive
 severity: error
 default: on
 since: 0.1.0
+concern: function
 docs: |
   Kustomize supports only `$patch: delete`, `$patch: merge`, and `$patch: replace` below the top level. It copies
   `$retainKeys`, `$setElementOrder` and `$deleteFromPrimitiveList` into the object as unknown fields. With `$patch:
@@ -12,7 +13,6 @@ links:
   - https://kubectl.docs.kubernetes.io/references/kustomize/kustomization/patches/
 
 silences: [field-unknown]
-concern: function
 help: set unwanted fields to `null`, or use a JSON patch
 
 examples:

@@ -2,6 +2,7 @@ summary: Kustomization uses a deprecated field
 severity: info
 default: on
 since: 0.1.0
+concern: function
 docs: |
   Kustomize 5 prints a warning for `bases`, `commonLabels`, `imageTags`, `patchesJson6902`, `patchesStrategicMerge`
   and `vars`. They still work in `v1beta1`, but a later API version will not have them.

@@ -1,8 +1,9 @@
 summary: Entry of `images` matches no image
 severity: warning
 default: on
-review-only: [kustomize-image-unmatched]
 since: 0.1.0
+concern: function
+class: selector
 docs: |
   Kustomize compares `name` with the whole name of each image, including its registry. If nothing matches, it builds
   without a message, and the old image is deployed.
@@ -14,7 +15,6 @@ docs: |
 links:
   - https://kubectl.docs.kubernetes.io/references/kustomize/kustomization/images/
 
-concern: function
 help: correct the `name`, or remove the entry
 
 examples:

@@ -2,6 +2,7 @@ summary: List item without its merge key is lost in a patch
 severity: error
 default: on
 since: 0.1.0
+concern: function
 docs: |
   A strategic merge patch finds the items of a list by a key, such as `name` for containers. If an item in the patch
   or in the base lacks that key, kustomize silently drops items. A Deployment can lose all its containers this way.
@@ -13,7 +14,6 @@ docs: |
 links:
   - https://kubectl.docs.kubernetes.io/references/kustomize/kustomization/patches/
 
-concern: function
 help: set the merge key in both the patch and the base
 
 examples:

@@ -2,6 +2,8 @@ summary: Patch matches no object
 severity: warning
 default: on
 since: 0.1.0
+concern: function
+class: selector
 docs: |
   If the `target` of a patch selects nothing, kustomize builds without the patch and without a message. This often
   happens after an object is renamed or gets a new API version.
@@ -13,7 +15,6 @@ docs: |
 links:
   - https://kubectl.docs.kubernetes.io/references/kustomize/kustomization/patches/
 
-concern: function
 help: correct the `target`, or remove the patch
 
 examples:

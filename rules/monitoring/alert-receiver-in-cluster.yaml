@@ -1,7 +1,6 @@
 summary: All alert receivers run in the monitored cluster
 severity: warning
 default: on
-review-only: [alert-receiver-in-cluster]
 since: 0.1.0
 docs: |
   If every receiver (chat, ntfy, mail server) runs in the monitored cluster, an ingress, DNS or storage outage also

@@ -2,7 +2,6 @@ summary: Monitoring has no external heartbeat
 severity: warning
 default: on
 since: 0.1.0
-review-only: [unrouted, rare]
 docs: |
   Monitoring inside a cluster cannot report its own failure. The `Watchdog` alert solves this: it always fires, and an
   external service pages you when it stops arriving.

@@ -2,6 +2,8 @@ summary: Monitor refers to a port that does not exist
 severity: error
 default: on
 since: 0.1.0
+concern: function
+class: reference
 docs: |
   A ServiceMonitor refers to a Service port by name. A PodMonitor, and any `targetPort`, refers to a container port.
   With a wrong name, the target is silently missing from Prometheus. Common mistakes are the port number, an old name,

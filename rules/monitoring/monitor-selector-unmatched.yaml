@@ -2,6 +2,8 @@ summary: Monitor selector matches nothing
 severity: warning
 default: on
 since: 0.1.0
+concern: function
+class: selector
 docs: |
   A ServiceMonitor matches the labels in a Service's `metadata`, not its pod selector. A PodMonitor matches pod labels.
   Both search their own namespace by default. If nothing matches, nothing is scraped.
@@ -99,7 +101,7 @@ examples:
       spec:
         namespaceSelector: {matchNames: [shop]}
         selector: {matchLabels: {app: api}}
-        #^^^^^^^ info: ServiceMonitor `api` selects no Service, so nothing is scraped
+        #^^^^^^^ info: possible: ServiceMonitor `api` selects no Service, so nothing is scraped
         endpoints: [{port: metrics}]
       ---
       apiVersion: v1
@@ -113,7 +115,7 @@ examples:
       metadata: {name: logs, namespace: logs}
       spec:
         selector: {matchLabels: {app: collector-monitoring}}
-        #^^^^^^^ info: ServiceMonitor `logs` selects no Service, so nothing is scraped
+        #^^^^^^^ info: possible: ServiceMonitor `logs` selects no Service, so nothing is scraped
         endpoints: [{port: metrics}]
       ---
       apiVersion: v1

@@ -2,6 +2,7 @@ summary: Host uses a certificate from an ACME staging server
 severity: warning
 default: on
 since: 0.1.0
+concern: function
 docs: |
   Browsers do not trust certificates from an ACME staging server. Every visitor sees a warning, while cert-manager
   reports the certificate as ready.

@@ -2,6 +2,7 @@ summary: Admin interface is exposed outside the cluster
 severity: warning
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   Dashboards, workflow engines, notebooks, database consoles and model servers let their users run code. Many have no
   authentication by default, and scanners look for them.

@@ -2,6 +2,7 @@ summary: Certificate does not cover the host
 severity: error
 default: on
 since: 0.1.0
+concern: function
 docs: |
   An Ingress or Gateway serves the certificate in its Secret without checking the names. If cert-manager issues it for
   other names, browsers show a warning and clients refuse to connect.

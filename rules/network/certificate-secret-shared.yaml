@@ -2,6 +2,8 @@ summary: Two objects write the same Secret
 severity: error
 default: on
 since: 0.1.0
+concern: function
+class: conflict
 docs: |
   Two Certificates with the same `secretName` keep replacing each other's certificate until they hit the issuer's rate
   limit. Two ExternalSecrets with the same target overwrite each other at every refresh.

@@ -2,6 +2,7 @@ summary: Network plugin does not enforce NetworkPolicies
 severity: info
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   The API server accepts every NetworkPolicy, but the network plugin must enforce it. Flannel and the basic CNI plugins
   do not, so policies have no effect.

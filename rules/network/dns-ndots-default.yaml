@@ -2,6 +2,7 @@ summary: Default `ndots` causes extra DNS lookups
 severity: info
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   With the default `ndots: 5`, a name with fewer than five dots is first tried in each search domain. Resolving
   `api.example.com` takes four queries, and four more for IPv6. This slows down applications that mostly call external

@@ -2,6 +2,8 @@ summary: Two objects use the same port or address
 severity: error
 default: on
 since: 0.1.0
+concern: function
+class: conflict
 docs: |
   Node ports, cluster IPs, load balancer addresses and host ports are shared across namespaces.
 

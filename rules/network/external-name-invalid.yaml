@@ -2,6 +2,8 @@ summary: "`externalName` is not a DNS name"
 severity: error
 default: on
 since: 0.1.0
+concern: function
+class: value
 docs: |
   `externalName` becomes a CNAME record, so it must be a DNS name. The API server accepts an IP address, but clients
   treat it as a name that never resolves. A value with a scheme, port or path is rejected.

@@ -2,6 +2,7 @@ summary: "`externalTrafficPolicy` does not suit the Service type"
 severity: info
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   `Cluster` (the default) lets any node forward traffic, but hides the client's address. `Local` preserves the address,
   but only nodes with a pod respond.

@@ -2,7 +2,6 @@ summary: Container uses a host port
 severity: warning
 default: on
 since: 0.1.0
-review-only: [host-port]
 docs: |
   `hostPort` binds a port on the node. Only one such pod fits on each node, so a rollout must wait for the old pod to
   stop. Anyone who can reach the node can reach the port, bypassing most network policies.

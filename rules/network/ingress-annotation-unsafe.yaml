@@ -2,7 +2,7 @@ summary: Ingress annotation injects NGINX configuration
 severity: warning
 default: on
 since: 0.1.0
-review-only: [snippet]
+concern: function
 docs: |
   Snippet annotations insert text into the NGINX configuration that all tenants share. Anyone who can write an Ingress
   can then steal the controller's token and read every Secret (CVE-2021-25742). ingress-nginx rejects snippets by

@@ -2,6 +2,7 @@ summary: Ingress has no class and there is no default
 severity: warning
 default: on
 since: 0.1.0
+concern: function
 docs: |
   The class determines which controller serves an Ingress. If the Ingress has no class and the cluster has no default,
   it silently gets no address.

@@ -1,8 +1,8 @@
 summary: NGINX controller allows snippet annotations
 severity: warning
 default: on
-review-only: [snippets]
 since: 0.1.0
+concern: function
 docs: |
   With `allow-snippet-annotations: "true"`, anyone who can write an Ingress can add text to the ingress-nginx
   configuration. They can then steal the controller's token and read every Secret (CVE-2021-25742). Snippets are off by

@@ -2,6 +2,7 @@ summary: Ingress accepts requests for any host
 severity: info
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   A rule without a host receives every request that no other rule matches. This includes typos, IP scanners and
   third-party domains that point at your cluster.

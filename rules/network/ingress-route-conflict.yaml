@@ -2,6 +2,8 @@ summary: Same host and path are routed to two Services
 severity: warning
 default: on
 since: 0.1.0
+concern: function
+class: conflict
 docs: |
   If two Ingresses of one class, or two HTTPRoutes of one Gateway, claim the same host and path, only one gets traffic.
   The controller picks the oldest, or the first that it reads.

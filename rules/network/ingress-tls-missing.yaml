@@ -2,7 +2,7 @@ summary: Ingress host is served without TLS
 severity: warning
 default: on
 since: 0.1.0
-review-only: [ingress-tls-missing]
+concern: function
 docs: |
   Without a `tls` entry, all traffic to a host is plain text, including passwords and session cookies. It is easy to
   list some hosts and miss others. `*.example.com` covers one label, and not `example.com` itself.

@@ -2,6 +2,7 @@ summary: Service is reachable from only some nodes
 severity: warning
 default: on
 since: 0.1.0
+concern: function
 docs: |
   With `internalTrafficPolicy: Local`, traffic goes only to pods on the client's node. If that node has none, the
   traffic is dropped. This is safe for a DaemonSet, but a Deployment does not run on every node.

@@ -2,6 +2,7 @@ summary: Load balancer accepts traffic from any address
 severity: info
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   With most providers, a `LoadBalancer` Service gets a public address and accepts traffic from anywhere. Restrict it
   with `loadBalancerSourceRanges` or the provider's annotation for internal load balancers.

@@ -2,6 +2,7 @@ summary: AWS load balancer has no certificate for port 443
 severity: info
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   An AWS load balancer terminates TLS only if an annotation sets a certificate. Otherwise it forwards port 443
   unchanged, and traffic is encrypted only if the pods serve TLS.

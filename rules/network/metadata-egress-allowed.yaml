@@ -2,6 +2,7 @@ summary: NetworkPolicy allows access to cloud metadata
 severity: info
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   Cloud machines get their credentials from the metadata service at `169.254.169.254`. An egress rule for the whole
   internet includes this address, so pods can obtain the node's cloud permissions. Exclude it with `except`.

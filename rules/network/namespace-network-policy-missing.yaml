@@ -2,6 +2,7 @@ summary: Namespace has no NetworkPolicy
 severity: info
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   Without a policy, pods in any namespace can connect to this namespace. Start with a policy that denies all ingress,
   then allow the traffic that you need.

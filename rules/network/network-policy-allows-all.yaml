@@ -2,6 +2,7 @@ summary: NetworkPolicy allows all traffic or has no selector
 severity: info
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   A rule allows everything if it has no peers and no ports, covers `0.0.0.0/0`, or selects all pods in all namespaces.
   Policies are additive, so no other policy can restrict that traffic again.

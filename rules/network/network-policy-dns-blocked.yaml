@@ -2,7 +2,7 @@ summary: NetworkPolicy blocks DNS
 severity: warning
 default: on
 since: 0.1.0
-review-only: [blocked]
+concern: function
 docs: |
   A policy with egress rules blocks all other egress, including DNS. Lookups then time out, which looks like a slow
   network. A rule for port 53 without `protocol` allows only TCP, but DNS mainly uses UDP.

@@ -2,6 +2,7 @@ summary: Workload is not selected by any NetworkPolicy
 severity: info
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   Pods without a policy accept connections from every pod in the cluster, including compromised ones. Once a policy
   selects them, only the traffic in its rules is allowed in that direction.

@@ -2,6 +2,7 @@ summary: Container listens on a privileged port
 severity: info
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   Traditionally, only root can listen on ports below 1024. Current container runtimes lift this limit with
   `net.ipv4.ip_unprivileged_port_start`, but older ones do not. A higher port works everywhere, and the Service can keep

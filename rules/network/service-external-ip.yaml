@@ -2,7 +2,7 @@ summary: Service uses `externalIPs`
 severity: warning
 default: on
 since: 0.1.0
-review-only: [external-ips]
+concern: function
 docs: |
   `externalIPs` makes every node route an address to the Service, without checking that the cluster owns it. Anyone who
   can write a Service can use this to intercept traffic (CVE-2020-8554). The field is deprecated.

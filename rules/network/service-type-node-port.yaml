@@ -2,6 +2,7 @@ summary: Service opens a port on every node
 severity: info
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   A `NodePort` Service is open to anyone who can reach a node. This traffic bypasses the load balancer with its
   certificates and logs.

@@ -2,6 +2,7 @@ summary: Container or Service exposes SSH
 severity: warning
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   SSH access to a pod bypasses RBAC and the audit log, and its keys are rarely rotated. Use `kubectl exec` instead.
 

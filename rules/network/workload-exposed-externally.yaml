@@ -2,6 +2,7 @@ summary: Workload is exposed outside the cluster
 severity: info
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   This rule lists exposed workloads for review. A finding is not a defect. It shows the entry point: a Service, an
   Ingress, a Gateway route, or a Traefik, Istio, Contour or OpenShift route.

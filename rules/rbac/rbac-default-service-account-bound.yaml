@@ -1,7 +1,6 @@
 summary: Role is bound to the `default` ServiceAccount
-severity: warning
+severity: info
 default: on
-review-only: [namespace-group]
 since: 0.1.0
 docs: |
   Every pod without `serviceAccountName` runs as `default`. A role that is bound to it applies to all such pods in the

@@ -2,7 +2,6 @@ summary: Role grants `bind` or `escalate`
 severity: warning
 default: on
 since: 0.1.0
-review-only: [wildcard, any]
 docs: |
   Normally, you can grant only permissions that you already have. `escalate` lets you add any rule to a role, and `bind`
   lets you bind any role. Either can lead to `cluster-admin`. The verb `*` on roles includes both.

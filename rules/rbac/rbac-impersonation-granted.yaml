@@ -1,7 +1,6 @@
 summary: Role allows impersonation
 severity: warning
 default: on
-review-only: [rbac-impersonation-granted]
 since: 0.1.0
 docs: |
   `impersonate` on users, groups or ServiceAccounts lets a client act as any of them. Without `resourceNames`, this

@@ -2,7 +2,7 @@ summary: RBAC rule grants nothing
 severity: warning
 default: on
 since: 0.1.0
-review-only: [verb, resource-name, resource]
+concern: function
 docs: |
   The API server does not validate group and resource names in a role. A wrong rule is accepted, and the application
   later gets `forbidden`. Typical mistakes:

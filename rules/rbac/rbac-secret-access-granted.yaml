@@ -2,7 +2,6 @@ summary: Role can read all Secrets
 severity: warning
 default: opt-in
 since: 0.1.0
-review-only: [all-resources]
 docs: |
   Secrets contain ServiceAccount tokens, private keys and passwords. A subject that can read them all can act as any of
   their owners. `list` and `watch` reveal the contents, just like `get`.

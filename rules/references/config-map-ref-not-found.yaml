@@ -2,6 +2,8 @@ summary: Pod refers to a missing ConfigMap or key
 severity: warning
 default: on
 since: 0.1.0
+concern: function
+class: reference
 docs: |
   A container does not start if a ConfigMap or key that it needs is missing. The pod stays in
   `CreateContainerConfigError`, or in `ContainerCreating` for a volume. If the container can run without it, set
@@ -66,7 +68,7 @@ examples:
         volumes:
           - name: all
             projected: {sources: [{configMap: {name: settings}}]}
-            #                                        ^^^^^^^^ info: ConfigMap `settings` is not defined in any checked file
+            #                                        ^^^^^^^^ possible: ConfigMap `settings` is not defined in any checked file
         containers:
           - {name: api, image: "ghcr.io/example/api:1.0.0"}
   good:

@@ -2,6 +2,7 @@ summary: "`$(NAME)` refers to an undefined variable"
 severity: warning
 default: on
 since: 0.1.0
+concern: function
 docs: |
   Kubernetes expands `$(NAME)` in `command`, `args` and `env` values. In `env`, only earlier entries are available, and
   variables from the image never are. An undefined reference reaches the application as literal text. To escape a

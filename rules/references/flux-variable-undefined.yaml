@@ -1,8 +1,8 @@
 summary: Flux variable is undefined
 severity: warning
-concern: function
 default: on
 since: 0.1.0
+concern: function
 docs: |
   If a Flux Kustomization has variables, Flux replaces every `${NAME}` in its objects. An undefined name becomes an empty
   string without an error. This also affects shell scripts and dashboards that use `${NAME}` for their own purposes.

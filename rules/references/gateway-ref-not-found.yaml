@@ -2,6 +2,8 @@ summary: Route refers to a missing Gateway or Service
 severity: error
 default: on
 since: 0.1.0
+concern: function
+class: reference
 docs: |
   A Gateway API route attaches to the listeners in `parentRefs` and forwards to the Services in `backendRefs`. It stays
   unattached if the listener is missing or does not allow its namespace. A missing Service or port returns HTTP 500. A
@@ -41,7 +43,7 @@ examples:
       #                ------- Gateway `gateway` defined here
       spec:
         gatewayClassName: example
-        #                 ^^^^^^^ info: GatewayClass `example` is not defined in any checked file
+        #                 ^^^^^^^ warning: possible: GatewayClass `example` is not defined in any checked file
         listeners:
         #-------- listeners defined here
           - {name: https, port: 443, protocol: HTTPS, allowedRoutes: {namespaces: {from: All}}}
@@ -65,7 +67,7 @@ examples:
       metadata: {name: shop, namespace: shop}
       spec:
         parentRefs: [{name: gateway, namespace: infra}]
-        #                   ^^^^^^^ info: Gateway `gateway` is not defined in any checked file
+        #                   ^^^^^^^ warning: possible: Gateway `gateway` is not defined in any checked file
         rules:
           - backendRefs: [{name: shop, port: 8080}, {name: cart, port: 80}]
           #                                  ^^^^ Service `shop` has no port `8080`

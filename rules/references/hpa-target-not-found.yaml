@@ -2,6 +2,8 @@ summary: Autoscaler refers to a missing workload
 severity: error
 default: on
 since: 0.1.0
+concern: function
+class: reference
 docs: |
   An autoscaler without its target reports `FailedGetScale` and never adds pods.
 
@@ -58,14 +60,14 @@ examples:
       metadata: {name: worker}
       spec:
         scaleTargetRef: {name: worker}
-        #                      ^^^^^^ info: Deployment `worker` is not defined in any checked file
+        #                      ^^^^^^ warning: possible: Deployment `worker` is not defined in any checked file
       ---
       apiVersion: autoscaling.k8s.io/v1
       kind: VerticalPodAutoscaler
       metadata: {name: rollout}
       spec:
         targetRef: {apiVersion: argoproj.io/v1alpha1, kind: Rollout, name: web}
-        #                                                                  ^^^ info: Rollout `web` is not defined in any checked file
+        #                                                                  ^^^ info: possible: Rollout `web` is not defined in any checked file
     - |
       apiVersion: autoscaling/v2
       kind: HorizontalPodAutoscaler

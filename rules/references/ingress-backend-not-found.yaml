@@ -2,6 +2,8 @@ summary: Ingress refers to a missing Service or port
 severity: error
 default: on
 since: 0.1.0
+concern: function
+class: reference
 docs: |
   If the backend Service or port does not exist in the Ingress's namespace, the host returns 503 or 404. A backend must
   use the Service's `port` or `name`, not the container's.
@@ -82,7 +84,7 @@ examples:
       metadata: {name: alone}
       spec:
         defaultBackend: {service: {name: fallback, port: {number: 80}}}
-        #                                ^^^^^^^^ info: Service `fallback` is not defined in any checked file
+        #                                ^^^^^^^^ warning: possible: Service `fallback` is not defined in any checked file
   good:
     - |
       apiVersion: networking.k8s.io/v1

@@ -2,6 +2,8 @@ summary: NetworkPolicy peer matches nothing
 severity: info
 default: opt-in
 since: 0.1.0
+concern: function
+class: selector
 docs: |
   If a peer's selector matches nothing, the traffic that it should allow stays blocked. The severity is `info`, because
   other teams often define the peers.

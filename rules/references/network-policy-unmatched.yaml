@@ -2,6 +2,8 @@ summary: NetworkPolicy selects no pods
 severity: warning
 default: on
 since: 0.1.0
+concern: function
+class: selector
 docs: |
   A NetworkPolicy that selects no pods is applied without error, but the intended pods stay unprotected. An empty
   `podSelector` selects all pods in the namespace.
@@ -68,7 +70,7 @@ examples:
       metadata: {name: monitoring, namespace: monitoring}
       spec:
         podSelector: {matchLabels: {app: prometheus}}
-      # ^^^^^^^^^^^ info: NetworkPolicy `monitoring` selects no pods in the checked files
+      # ^^^^^^^^^^^ possible: NetworkPolicy `monitoring` selects no pods in the checked files
         policyTypes: [Ingress]
   good:
     - |

@@ -2,7 +2,8 @@ summary: Object refers to a missing object
 severity: warning
 default: on
 since: 0.1.0
-review-only: [crd-conversion]
+concern: function
+class: reference
 docs: |
   Kubernetes resolves references only at run time, so a broken one often surfaces when you rebuild a cluster. For
   example, a Certificate without its issuer is never issued, and a claim without its class stays `Pending`.
@@ -85,7 +86,7 @@ examples:
       metadata: {name: guard, namespace: guard}
       spec:
         priorityClassName: important
-        #                  ^^^^^^^^^ info: PriorityClass `important` is not defined in any checked file
+        #                  ^^^^^^^^^ possible: PriorityClass `important` is not defined in any checked file
         containers: [{name: guard, image: "ghcr.io/example/guard:1.0.0"}]
       ---
       apiVersion: keda.sh/v1alpha1
@@ -94,14 +95,14 @@ examples:
       spec:
         scaleTargetRef: {name: worker}
         triggers: [{type: rabbitmq, authenticationRef: {name: queue}}]
-        #                                                     ^^^^^ info: TriggerAuthentication `queue` is not defined in any checked file
+        #                                                     ^^^^^ possible: TriggerAuthentication `queue` is not defined in any checked file
     - |
       apiVersion: source.toolkit.fluxcd.io/v1
       kind: GitRepository
       metadata: { name: shop }
       spec:
         secretRef: { name: deploy-key }
-        #                  ^^^^^^^^^^ info: Secret `deploy-key` is not defined in any checked file
+        #                  ^^^^^^^^^^ info: possible: Secret `deploy-key` is not defined in any checked file
   good:
     - |
       # Built-in objects and defined objects.

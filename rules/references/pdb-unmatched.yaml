@@ -2,6 +2,8 @@ summary: PodDisruptionBudget selects no pods
 severity: warning
 default: on
 since: 0.1.0
+concern: function
+class: selector
 docs: |
   A budget that selects no pods prevents no evictions, so a node drain can stop all replicas at the same time. A budget
   without a selector selects nothing.

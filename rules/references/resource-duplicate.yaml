@@ -1,8 +1,8 @@
 summary: Object is defined twice
 severity: error
 default: on
-review-only: [same]
 since: 0.1.0
+concern: function
 docs: |
   Two manifests with the same API group, kind, namespace and name are not merged. `kubectl apply` keeps the last one,
   kustomize fails, and two GitOps owners keep overwriting each other.

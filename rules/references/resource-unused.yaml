@@ -2,7 +2,7 @@ summary: Object is not used
 severity: warning
 default: opt-in
 since: 0.1.0
-review-only: [claim]
+concern: function
 docs: |
   An unmounted claim costs money and stays empty. If a pod was meant to mount it, that pod is writing its data to
   ephemeral storage. Any mention of the name in another object counts as a use.
@@ -54,7 +54,7 @@ examples:
           apiVersion: v1
           kind: PersistentVolumeClaim
           metadata: {name: uploads}
-          #                ^^^^^^^ info: claim `uploads` is not mounted by any pod
+          #                ^^^^^^^ info: possible: claim `uploads` is not mounted by any pod
           spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
     - |
       # A Secret with an old name, and an unbound ServiceAccount and role.

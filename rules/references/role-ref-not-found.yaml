@@ -2,6 +2,8 @@ summary: Binding refers to a missing role or ServiceAccount
 severity: warning
 default: on
 since: 0.1.0
+concern: function
+class: reference
 docs: |
   The API server accepts a binding to a missing role, and the application later gets `forbidden`. A RoleBinding can
   refer only to Roles in its own namespace. If the ServiceAccount is missing, anyone who can create it gains the
@@ -65,9 +67,9 @@ examples:
       kind: ClusterRoleBinding
       metadata: {name: metrics}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: metrics}
-      #                                                                       ^^^^^^^ info: ClusterRole `metrics` is not defined in any checked file
+      #                                                                       ^^^^^^^ info: possible: ClusterRole `metrics` is not defined in any checked file
       subjects: [{kind: ServiceAccount, name: scraper, namespace: monitoring}]
-      #                                       ^^^^^^^ info: ServiceAccount `scraper` is not defined in any checked file
+      #                                       ^^^^^^^ possible: ServiceAccount `scraper` is not defined in any checked file
     - |
       # The chart has no pods in this namespace, so its other Role there does not suggest that this one is missing.
       # Source: viz/templates/web.yaml
@@ -87,7 +89,7 @@ examples:
       kind: RoleBinding
       metadata: {name: metadata, namespace: mesh}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: extension-metadata}
-      #                                                                ^^^^^^^^^^^^^^^^^^ info: Role `extension-metadata` is not defined in any checked file
+      #                                                                ^^^^^^^^^^^^^^^^^^ possible: Role `extension-metadata` is not defined in any checked file
     - |
       # A ClusterRole that another application installs.
       apiVersion: rbac.authorization.k8s.io/v1
@@ -99,7 +101,7 @@ examples:
       kind: ClusterRoleBinding
       metadata: {name: queue-metrics}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: queue-metrics-reader}
-      #                                                                       ^^^^^^^^^^^^^^^^^^^^ info: ClusterRole `queue-metrics-reader` is not defined in any checked file
+      #                                                                       ^^^^^^^^^^^^^^^^^^^^ info: possible: ClusterRole `queue-metrics-reader` is not defined in any checked file
       subjects: [{kind: User, name: jane, apiGroup: rbac.authorization.k8s.io}]
     - |
       # The chart has pods in this namespace, so the finding is likely.
@@ -120,7 +122,7 @@ examples:
       kind: RoleBinding
       metadata: {name: metadata, namespace: viz}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: extension-metadata}
-      #                                                                ^^^^^^^^^^^^^^^^^^ info: Role `extension-metadata` is not defined in any checked file
+      #                                                                ^^^^^^^^^^^^^^^^^^ possible: Role `extension-metadata` is not defined in any checked file
     - |
       # An installer binds a role for optional components. The control plane creates its own ServiceAccounts.
       apiVersion: v1
@@ -138,7 +140,7 @@ examples:
       subjects:
         - {kind: ServiceAccount, name: source-controller, namespace: flux-system}
         - {kind: ServiceAccount, name: image-controller, namespace: flux-system}
-        #                              ^^^^^^^^^^^^^^^^ info: ServiceAccount `image-controller` is not defined in any checked file
+        #                              ^^^^^^^^^^^^^^^^ info: possible: ServiceAccount `image-controller` is not defined in any checked file
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
@@ -146,7 +148,7 @@ examples:
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
       subjects:
         - {kind: ServiceAccount, name: horizontal-pod-autoscaler, namespace: kube-system}
-        #                              ^^^^^^^^^^^^^^^^^^^^^^^^^ info: ServiceAccount `horizontal-pod-autoscaler` is not defined in any checked file
+        #                              ^^^^^^^^^^^^^^^^^^^^^^^^^ info: possible: ServiceAccount `horizontal-pod-autoscaler` is not defined in any checked file
   good:
     - |
       # Built-in objects.

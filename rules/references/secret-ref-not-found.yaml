@@ -2,6 +2,8 @@ summary: Object refers to a missing Secret or key
 severity: error
 default: opt-in
 since: 0.1.0
+concern: function
+class: reference
 docs: |
   A container does not start if a Secret or key that it needs is missing. The pod stays in `CreateContainerConfigError`,
   or in `ContainerCreating` for a volume.
@@ -68,7 +70,7 @@ examples:
               - name: key
                 secret:
                   secretName: import-key
-                  #           ^^^^^^^^^^ info: Secret `import-key` is not defined in any checked file
+                  #           ^^^^^^^^^^ warning: possible: Secret `import-key` is not defined in any checked file
             containers:
               - {name: import, image: "ghcr.io/example/import:1.0.0"}
     - |
@@ -109,7 +111,7 @@ examples:
       metadata: {name: api, namespace: web}
       spec:
         tls: [{hosts: [api.example.com], secretName: api-tls}]
-        #                                            ^^^^^^^ info: Secret `api-tls` is not defined in any checked file
+        #                                            ^^^^^^^ info: possible: Secret `api-tls` is not defined in any checked file
       ---
       apiVersion: gateway.networking.k8s.io/v1
       kind: Gateway
@@ -118,7 +120,7 @@ examples:
         gatewayClassName: example
         listeners:
           - {name: https, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: edge-tls}]}}
-          #                                                                          ^^^^^^^^ info: Secret `edge-tls` is not defined in any checked file
+          #                                                                          ^^^^^^^^ info: possible: Secret `edge-tls` is not defined in any checked file
   good:
     - |
       # The provider adds `password`.

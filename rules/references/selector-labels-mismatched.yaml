@@ -2,6 +2,7 @@ summary: Workload selector does not match its pod template
 severity: error
 default: on
 since: 0.1.0
+class: selector
 docs: |
   The API server rejects a Deployment, StatefulSet, DaemonSet, ReplicaSet, ReplicationController or DeploymentConfig
   whose selector does not match its template labels. Fix the template, because the selector of an existing workload

@@ -2,6 +2,8 @@ summary: Two workloads select each other's pods
 severity: warning
 default: on
 since: 0.1.0
+concern: function
+class: conflict
 docs: |
   If two selectors overlap, everything that uses labels mixes up the pods: Services, autoscalers, disruption budgets and
   `kubectl logs deploy/…`. Kubernetes documents the behavior as undefined. The usual cause is a copied Deployment with
@@ -79,7 +81,7 @@ examples:
           spec:
             serviceName: web
             selector: {matchLabels: {app: shop, tier: web}}
-          # ^^^^^^^^ info: StatefulSet `web-with-disk` and Deployment `web` select each other's pods
+          # ^^^^^^^^ info: possible: StatefulSet `web-with-disk` and Deployment `web` select each other's pods
             template:
               metadata: {labels: {app: shop, tier: web}}
               spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0", ports: [{containerPort: 8080}]}]}

@@ -2,6 +2,8 @@ summary: Pod refers to a missing ServiceAccount
 severity: warning
 default: on
 since: 0.1.0
+concern: function
+class: reference
 docs: |
   The API server rejects a pod whose ServiceAccount does not exist. It still accepts the Deployment, so the error
   appears only in the ReplicaSet's events.

@@ -2,6 +2,8 @@ summary: Service selects no pods
 severity: error
 default: on
 since: 0.1.0
+concern: function
+class: selector
 docs: |
   A Service whose selector matches no pods refuses connections, and an Ingress in front of it returns 503. Kubernetes
   reports no error.

@@ -2,6 +2,7 @@ summary: Service sends traffic to a Job's pods
 severity: warning
 default: on
 since: 0.1.0
+concern: function
 docs: |
   If a Job or hook has the application's labels, the Service also selects its pods. While a migration runs, some
   requests go to a pod that is not listening, and fail. These brief errors at each release are hard to trace.

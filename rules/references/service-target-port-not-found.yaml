@@ -2,6 +2,8 @@ summary: Service targets a port that its pods do not declare
 severity: error
 default: on
 since: 0.1.0
+concern: function
+class: reference
 docs: |
   A named `targetPort` must match a port name in the selected pods. Otherwise the Service has no endpoints for that port
   and refuses connections. A headless Service only lacks the port's DNS record.
@@ -30,7 +32,7 @@ examples:
           - {name: http, port: 80, targetPort: htp}
           #                                    ^^^ the pods of Service `api` declare no port with the name `htp`
           - {name: other, port: 81, targetPort: 8081}
-          #                                     ^^^^ info: the pods of Service `api` declare no port with the number `8081`
+          #                                     ^^^^ info: possible: the pods of Service `api` declare no port with the number `8081`
       ---
       apiVersion: apps/v1
       kind: Deployment

@@ -2,6 +2,8 @@ summary: StatefulSet has no matching headless Service
 severity: warning
 default: on
 since: 0.1.0
+concern: function
+class: reference
 docs: |
   `serviceName` gives each pod of a StatefulSet a DNS name such as `db-0.db`. If that Service is missing or selects
   other pods, the names do not resolve and members cannot find each other.

@@ -2,6 +2,8 @@ summary: Pod refers to a missing PersistentVolumeClaim
 severity: warning
 default: on
 since: 0.1.0
+concern: function
+class: reference
 docs: |
   A pod is not scheduled until all its claims exist.
 

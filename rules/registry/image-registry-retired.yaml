@@ -2,6 +2,7 @@ summary: Image comes from a retired registry or repository
 severity: error
 default: on
 since: 0.1.0
+concern: function
 docs: |
   Projects move, and vendors withdraw free images. If the images were deleted, a pod starts only on nodes that still
   have them cached (an error). If they are frozen, they get no security fixes (a warning).

@@ -1,7 +1,6 @@
 summary: Images come from a registry in the same cluster
 severity: warning
 default: on
-review-only: [loopback, registry-in-cluster]
 since: 0.1.0
 docs: |
   Every cold start needs the registry: a new node, a cleared image cache or a restore. In a major outage, an in-cluster

@@ -2,7 +2,6 @@ summary: Registry depends on a single node
 severity: warning
 default: on
 since: 0.1.0
-review-only: [one-pod]
 docs: |
   If a registry is tied to one node or one `ReadWriteOnce` volume, a node failure stops all its image pulls. Reattaching
   the volume elsewhere takes minutes and sometimes needs manual work.

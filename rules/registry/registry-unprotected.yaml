@@ -1,7 +1,6 @@
 summary: Registry lacks TLS, authentication or verification
 severity: warning
 default: on
-review-only: [unverified]
 since: 0.1.0
 docs: |
   Nodes run whatever the registry returns. Without TLS, authentication and certificate verification, an attacker on the

@@ -2,6 +2,7 @@ summary: Autoscaler needs a resource request that is missing
 severity: error
 default: on
 since: 0.1.0
+concern: function
 docs: |
   `averageUtilization: 70` means 70% of the pod's requests, including sidecars. If any container has no request, the
   autoscaler reports `missing request for cpu in container …` and never scales on that metric. An autoscaler without

@@ -1,7 +1,6 @@
 summary: Autoscaler has no range to scale in
 severity: warning
 default: on
-review-only: [equal]
 since: 0.1.0
 docs: |
   An autoscaler needs `maxReplicas` above `minReplicas` (default 1). Raise the maximum, or remove the autoscaler and set
@@ -23,7 +22,7 @@ help: |
     minReplicas: 2
     maxReplicas: 6
 cases:
-  equal: {}
+  equal: { severity: info }
   inverted: { server: refuses }
   unbounded: { server: refuses, default: opt-in }
 
@@ -38,7 +37,7 @@ examples:
         minReplicas: 3
         #            - minimum set here
         maxReplicas: 3
-        #            ^ autoscaler `api` never scales: its minimum and maximum are both 3 pods
+        #            ^ info: autoscaler `api` never scales: its minimum and maximum are both 3 pods
         metrics: [{ type: Resource, resource: { name: cpu, target: { type: Utilization, averageUtilization: 80 } } }]
       ---
       apiVersion: autoscaling/v1
@@ -47,7 +46,7 @@ examples:
       spec:
         scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: web }
         maxReplicas: 1
-        #            ^ autoscaler `web` never scales: its minimum and maximum are both 1 pod
+        #            ^ info: autoscaler `web` never scales: its minimum and maximum are both 1 pod
     - |
       apiVersion: autoscaling/v2
       kind: HorizontalPodAutoscaler

@@ -2,6 +2,8 @@ summary: Two autoscalers scale one workload
 severity: error
 default: on
 since: 0.1.0
+concern: function
+class: conflict
 docs: |
   Two HorizontalPodAutoscalers for one workload conflict (case `horizontal`). Older Kubernetes versions flap between
   their results every 15 seconds. Newer versions report `AmbiguousSelector` and stop scaling. A KEDA ScaledObject

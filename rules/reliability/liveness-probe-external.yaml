@@ -1,7 +1,6 @@
 summary: Liveness probe depends on another service
 severity: warning
 default: on
-review-only: [path]
 since: 0.1.0
 docs: |
   If a liveness probe checks a database or another service, a brief outage there restarts every pod. The restarts fix
@@ -9,7 +8,7 @@ docs: |
 
   Check only the process itself in the liveness probe. Readiness and startup probes can check dependencies.
 
-  - `path`: the path is known to check dependencies (`/actuator/health`, `?deep=true`).
+  - `path` (info): the path is known to check dependencies (`/actuator/health`, `?deep=true`).
   - `host`: the probe connects to another host.
   - `command`: the probe runs `kubectl` or a client for another host.
   - `readiness` (info): the path is a readiness endpoint (`/ready`), which does not always check dependencies.
@@ -25,7 +24,7 @@ help: |
   livenessProbe:
     httpGet: { path: /livez, port: http }
 cases:
-  path: {}
+  path: { severity: info }
   readiness: { severity: info }
   host: {}
   command: {}
@@ -52,13 +51,13 @@ examples:
             image: registry.example/shop:1.4.2
             livenessProbe:
               httpGet: { path: /actuator/health, port: 8081 }
-              #                ^^^^^^^^^^^^^^^^ liveness of container `shop` depends on the deep health check `/actuator/health`
+              #                ^^^^^^^^^^^^^^^^ info: liveness of container `shop` depends on the deep health check `/actuator/health`
           - name: mail
             image: registry.example/mail:1.4.2
             livenessProbe:
               httpGet:
                 path: /healthz?deep=true
-                #     ^^^^^^^^^^^^^^^^^^ liveness of container `mail` depends on the deep health check `/healthz?deep=true`
+                #     ^^^^^^^^^^^^^^^^^^ info: liveness of container `mail` depends on the deep health check `/healthz?deep=true`
                 port: 8082
     - |
       apiVersion: v1

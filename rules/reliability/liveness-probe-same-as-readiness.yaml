@@ -2,7 +2,6 @@ summary: Liveness probe is the same as the readiness probe
 severity: warning
 default: on
 since: 0.1.0
-review-only: [exec]
 docs: |
   A failed readiness probe stops traffic to a pod, but a failed liveness probe kills the container. If both fail at the
   same point, busy pods are restarted. Their load moves to the remaining pods, and an overload becomes an outage.
@@ -26,7 +25,7 @@ help: |
     periodSeconds: 20
     failureThreshold: 6
 cases:
-  exec: {}
+  exec: { severity: info }
   http-tcp-grpc: { severity: info }
 
 examples:
@@ -45,7 +44,7 @@ examples:
               - name: db
                 image: registry.example/db:8.4
                 livenessProbe:
-              # ^^^^^^^^^^^^^ container `db` uses the same check for liveness and readiness
+              # ^^^^^^^^^^^^^ info: container `db` uses the same check for liveness and readiness
                   exec: { command: [mysql, -e, SELECT 1] }
                   periodSeconds: 5
                 readinessProbe:

@@ -21,7 +21,6 @@ peers:
   popeye: ['901']
 
 target: object
-concern: fitness
 kinds: [policy/PodDisruptionBudget]
 help: |
   allow one eviction at a time:

@@ -83,7 +83,7 @@ examples:
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: api }
-      #                 ^^^ Deployment `api` has no PodDisruptionBudget and no replica count
+      #                 ^^^ possible: Deployment `api` has no PodDisruptionBudget and no replica count
       spec:
         selector: { matchLabels: { app: api } }
         template:

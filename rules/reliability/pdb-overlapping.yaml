@@ -2,6 +2,8 @@ summary: Two PodDisruptionBudgets select the same pods
 severity: error
 default: on
 since: 0.1.0
+concern: function
+class: conflict
 docs: |
   The eviction API fails for any pod that matches two budgets, however permissive they are. Node drains and cluster
   upgrades then never finish.

@@ -125,7 +125,7 @@ examples:
         template:
           metadata: { labels: { app: web } }
           spec:
-        # ^^^^ replicas of Deployment `web` can share one node if it is scaled up
+        # ^^^^ possible: replicas of Deployment `web` can share one node if it is scaled up
             containers: [{ name: web, image: "registry.example/web:1.4.2" }]
     - |
       # The finding also applies without a pod template.

@@ -2,6 +2,7 @@ summary: Probe runs a program that the image no longer has
 severity: error
 default: on
 since: 0.1.0
+concern: function
 docs: |
   A probe whose program does not exist always fails. The pod never becomes ready, or it is restarted again and again.
   This usually happens when an image is upgraded and the probe is not.

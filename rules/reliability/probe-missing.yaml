@@ -1,7 +1,6 @@
 summary: Container has no probes
 severity: warning
 default: on
-review-only: [serving]
 since: 0.1.0
 docs: |
   Without probes, Kubernetes knows only whether the process is running. A pod gets traffic before it can respond,
@@ -30,6 +29,7 @@ help: |
     periodSeconds: 5
 cases:
   serving:
+    unless: [no-replicas]
     when:
       self: &serves
         required: [ports]
@@ -53,6 +53,10 @@ cases:
       then:
         required: [readinessProbe]
         properties: { readinessProbe: { minProperties: 1 } }
+  no-replicas:
+    severity: info
+    when: { self: *serves, facts: [no-replicas] }
+    assert: *asked
   any:
     severity: info
     default: opt-in
@@ -107,6 +111,21 @@ examples:
               # ^^^^ info: container `metrics-only` has no probes
                 image: registry.example/shop-stats:1.4.2
                 ports: [{ name: http-metrics, containerPort: 9090 }]
+    - |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: { name: standby }
+      spec:
+        replicas: 0
+        selector: { matchLabels: { app: standby } }
+        template:
+          metadata: { labels: { app: standby } }
+          spec:
+            containers:
+              - name: app
+              # ^^^^ info: container `app` serves a port but has no probes
+                image: registry.example/shop:1.4.2
+                ports: [{ containerPort: 8080 }]
   good:
     - |
       apiVersion: apps/v1

@@ -1,8 +1,9 @@
 summary: Probe refers to an undeclared port
 severity: error
 default: on
-review-only: [mismatched]
 since: 0.1.0
+concern: function
+class: reference
 docs: |
   A named port in a probe or hook must be in the `ports` of the same container. Names from the Service or other
   containers do not count. With an unknown name, the probe never succeeds.

@@ -2,7 +2,6 @@ summary: Probe timing is too strict or inconsistent
 severity: warning
 default: on
 since: 0.1.0
-review-only: [single-failure, impatient]
 docs: |
   A liveness probe restarts the container after `failureThreshold` (default 3) consecutive failures, `periodSeconds`
   (default 10) apart.

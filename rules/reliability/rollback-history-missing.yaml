@@ -1,8 +1,7 @@
 summary: Workload keeps no revisions to roll back to
-severity: warning
+severity: info
 default: on
 since: 0.1.0
-review-only: [rollback-history-missing]
 docs: |
   `revisionHistoryLimit: 0` deletes old revisions as soon as a rollout completes. `kubectl rollout undo` then fails, and
   you must find the previous image during the incident.

@@ -2,7 +2,6 @@ summary: Termination grace period is too short
 severity: warning
 default: on
 since: 0.1.0
-review-only: [zero]
 docs: |
   To stop a pod, the kubelet runs the `preStop` hook and sends SIGTERM. It kills the pod after
   `terminationGracePeriodSeconds` (default 30), which includes the hook. Allow enough time for the hook plus the longest

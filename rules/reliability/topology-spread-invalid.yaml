@@ -2,6 +2,7 @@ summary: Topology spread constraint does not select its own pods
 severity: warning
 default: on
 since: 0.1.0
+class: value
 docs: |
   A topology spread constraint balances the pods that its `labelSelector` matches. Without a selector, it counts no pods
   (case `selector-missing`). With a copied or outdated selector, it counts the wrong pods (case `selector-mismatched`).

@@ -7,7 +7,8 @@ docs: |
   cannot balance such pods, and autoscalers cannot compute their utilization.
 
   Request the container's typical usage. A limit also satisfies the rule, because the request defaults to it. So does a
-  LimitRange in the namespace or a pod-level request. For Jobs and run-once pods, the severity is `info`.
+  LimitRange in the namespace or a pod-level request. For jobs and workloads without replicas, the severity
+  is `info`.
 links:
   - https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   - https://kubernetes.io/docs/tasks/configure-pod-container/assign-cpu-resource/
@@ -65,7 +66,13 @@ assert:
 cases:
   once:
     severity: info
-    when: { facts: [runs-once] }
+    when: { facts: [finishes] }
+  no-replicas:
+    severity: info
+    when: { facts: [no-replicas] }
+  chart-default:
+    severity: info
+    when: { self: false }
   from-limit:
     severity: info
     default: opt-in

@@ -1,8 +1,8 @@
 summary: Heap size does not fit in the memory limit
 severity: error
 default: on
-review-only: [tight]
 since: 0.1.0
+concern: function
 docs: |
   A process needs memory beyond its heap for threads, code, buffers and garbage collection. If the heap fills the limit,
   the kernel kills the container without a heap dump or log message.

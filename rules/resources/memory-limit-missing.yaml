@@ -10,8 +10,8 @@ docs: |
 
   - A LimitRange default in the namespace or a pod-level limit also satisfies the rule.
   - Init containers and chart hooks and tests are skipped.
-  - Jobs and run-once pods have severity `info`.
-  - Pods in `kube-system` have severity `info`, because upstream omits limits to keep node networking running.
+  - Jobs, CronJobs and workloads without replicas have severity `info`.
+  - The case `kube-system` is for that namespace, where upstream often omits limits to keep node networking running.
 links:
   - https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   - https://kubernetes.io/docs/tasks/administer-cluster/manage-resources/memory-default-namespace/
@@ -57,9 +57,14 @@ assert:
 cases:
   once:
     severity: info
-    when: { facts: [runs-once] }
-  kube-system:
+    when: { facts: [finishes] }
+  no-replicas:
     severity: info
+    when: { facts: [no-replicas] }
+  chart-default:
+    severity: info
+    when: { self: false }
+  kube-system:
     when:
       object: { required: [metadata], properties: { metadata: { required: [namespace], properties: { namespace: { const: kube-system } } } } }
 
@@ -126,7 +131,7 @@ examples:
           spec:
             containers:
               - name: kube-proxy
-              # ^^^^ info: container `kube-proxy` has no memory limit
+              # ^^^^ container `kube-proxy` has no memory limit
                 image: registry.example/kube-proxy:v1.34.2
     - |
       # A default in another namespace does not apply.

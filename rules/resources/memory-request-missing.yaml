@@ -7,7 +7,8 @@ docs: |
   kubelet first evicts pods that exceed their request. A pod without a request always does.
 
   Request the container's typical usage. A limit also satisfies the rule, because the request defaults to it. So does a
-  LimitRange in the namespace or a pod-level request. For Jobs and run-once pods, the severity is `info`.
+  LimitRange in the namespace or a pod-level request. For jobs and workloads without replicas, the severity
+  is `info`.
 links:
   - https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   - https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/
@@ -64,7 +65,13 @@ assert:
 cases:
   once:
     severity: info
-    when: { facts: [runs-once] }
+    when: { facts: [finishes] }
+  no-replicas:
+    severity: info
+    when: { facts: [no-replicas] }
+  chart-default:
+    severity: info
+    when: { self: false }
   from-limit:
     severity: info
     default: opt-in
@@ -126,7 +133,7 @@ examples:
                   - name: report
                     image: registry.example/report:2.2.0
                     resources: { requests: { memory: 0 } }
-                    #                                ^ container `report` requests no memory
+                    #                                ^ info: container `report` requests no memory
     - |
       apiVersion: v1
       kind: Pod

@@ -2,6 +2,7 @@ summary: Namespace policy rejects a workload's pods
 severity: error
 default: on
 since: 0.1.0
+concern: function
 docs: |
   Quotas, LimitRanges and Pod Security apply to pods, not to their Deployment. The Deployment is accepted but gets no
   pods, and the error appears only in the ReplicaSet's events.

@@ -2,7 +2,6 @@ summary: Platform pod has no resource requests or priority
 severity: warning
 default: on
 since: 0.1.0
-review-only: [priority]
 docs: |
   Pods without requests are killed first when memory runs out, and low-priority pods can be preempted. If that hits the
   network plugin, DNS, ingress controller or storage driver, one leaking application takes down the platform.
@@ -27,10 +26,11 @@ help: |
       cpu: 100m
       memory: 128Mi
 topic: resource-missing
-silences: [cpu-request-missing, memory-request-missing, cpu-limit-missing, memory-limit-missing]
+silences: [resources-missing, cpu-request-missing, memory-request-missing, cpu-limit-missing, memory-limit-missing]
 cases:
   best-effort: {}
   priority:
+    severity: info
     help: |
       set a priority class:
       priorityClassName: system-node-critical
@@ -44,6 +44,7 @@ cases:
     help: set `globalDefault` only on a class with the value 0
   reserved:
     help: use a value of at most 1000000000
+  chart-default: { severity: info }
 
 examples:
   bad:
@@ -70,7 +71,7 @@ examples:
         template:
           metadata: { labels: { app: network } }
           spec:
-          #^^^ platform workload `network` has no priority class and can be preempted
+          #^^^ info: platform workload `network` has no priority class and can be preempted
             containers:
               - name: network
                 image: docker.io/flannel/flannel:v0.27.0

@@ -2,7 +2,7 @@ summary: Resource quantity probably has the wrong unit
 severity: error
 default: on
 since: 0.1.0
-review-only: [cpu-tiny, tiny-request]
+concern: function
 docs: |
   The API server accepts most unit mistakes. Use `Mi` and `Gi` (or the slightly smaller `M` and `G`) for memory and
   storage. Use cores (`2`, `0.5`) or millicores (`500m`) for CPU.

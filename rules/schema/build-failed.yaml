@@ -1,8 +1,9 @@
 summary: Kustomization or GitOps object cannot be built
 severity: error
-concern: function
 default: on
 since: 0.1.0
+concern: function
+class: build
 docs: |
   kustomize, Flux and Argo CD stop at the first error and then apply nothing. One missing file or one patch without a target
   blocks every other change to the same overlay or application.

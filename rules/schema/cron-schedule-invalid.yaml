@@ -2,6 +2,7 @@ summary: CronJob schedule or time zone is invalid
 severity: error
 default: on
 since: 0.1.0
+class: value
 docs: |
   A schedule has five fields: minute, hour, day of month, month and day of week. Weekdays are 0 (Sunday) to 6, or `sun`
   to `sat`. The API server rejects `7`, full names, `L`, `W`, `#`, seconds and `@reboot`. Put the IANA time zone in

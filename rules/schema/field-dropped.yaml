@@ -2,6 +2,7 @@ summary: API server silently drops a field
 severity: warning
 default: on
 since: 0.1.0
+concern: function
 docs: |
   The API server accepts some fields but does not store them, so they have no effect:
 

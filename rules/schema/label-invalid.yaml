@@ -2,6 +2,7 @@ summary: Label, annotation key or selector is invalid
 severity: error
 default: on
 since: 0.1.0
+class: value
 docs: |
   A label value has at most 63 characters: letters, digits, `-`, `_` and `.`. It must start and end with a letter or
   digit, or be empty. Label and annotation keys use the same characters, with an optional DNS subdomain and `/` in

@@ -1,8 +1,8 @@
 summary: API server accepts the object with a warning
 severity: warning
 default: on
-review-only: [address]
 since: 0.1.0
+concern: function
 docs: |
   `kubectl apply` prints a warning and continues, which is easy to miss in a pipeline. The object might not behave as
   intended.

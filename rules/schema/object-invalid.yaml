@@ -2,6 +2,7 @@ summary: API server rejects the object
 severity: error
 default: on
 since: 0.1.0
+class: value
 docs: |
   The API server validates much more than the schema. For example, ports must be between 1 and 65535, mounts must refer
   to a volume, and a `ClusterIP` Service cannot have a `nodePort`. It rejects an object that fails any check.

@@ -2,6 +2,7 @@ summary: Object name is invalid
 severity: error
 default: on
 since: 0.1.0
+class: name
 docs: |
   The API server rejects an object with a missing or invalid name. Most names must be a DNS subdomain: at most 253
   lowercase letters, digits, `-` and `.`. Some kinds differ:

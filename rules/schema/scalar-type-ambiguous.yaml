@@ -2,6 +2,7 @@ summary: Unquoted value has an unintended type
 severity: error
 default: on
 since: 0.1.0
+class: value
 docs: |
   YAML reads unquoted `true`, `no` and `on` as booleans, and `8080` and `1.10` as numbers. Environment variables,
   arguments, labels, annotations and ConfigMap entries must be strings, so the API server rejects the object. Put such

@@ -2,6 +2,7 @@ summary: No schema found for this kind
 severity: error
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   Without a schema, seaworthy cannot check an object's fields. If the kind is a typo, the cluster rejects it with
   `no matches for kind`.

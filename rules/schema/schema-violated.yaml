@@ -2,6 +2,7 @@ summary: Value does not match the schema
 severity: error
 default: on
 since: 0.1.0
+class: value
 docs: |
   Every field has a type: a port is an integer, an environment variable is a string, and memory is a quantity. If one
   value cannot be decoded, the API server rejects the whole object.

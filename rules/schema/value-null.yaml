@@ -2,6 +2,8 @@ summary: Key without a value has an unexpected effect
 severity: warning
 default: on
 since: 0.1.0
+concern: function
+class: value
 docs: |
   Kubernetes usually treats a null field as unset. A null often comes from an empty template value, and in some fields
   it changes behavior:

@@ -2,7 +2,7 @@ summary: Mapping has a duplicate key
 severity: error
 default: on
 since: 0.1.0
-review-only: [same-value]
+concern: syntax
 docs: |
   YAML keys must be unique. `kubectl` and Helm silently use the last value, so a second `env` replaces the first.
   kustomize and Flux reject the file.
@@ -19,7 +19,6 @@ peers:
   monokle: [YML010]
 
 target: document
-concern: syntax
 help: merge the two values under one key
 cases:
   separator: { help: "add a line with `---` above it" }

@@ -2,6 +2,7 @@ summary: Strict YAML parsers reject the document
 severity: info
 default: opt-in
 since: 0.1.0
+concern: function
 docs: |
   `kubectl`, Helm and the API server use go-yaml, which is more lenient than YAML 1.2. It accepts unindented closing
   brackets, unindented continuation lines in quotes, and comments without a leading space. The manifest applies

@@ -2,7 +2,7 @@ summary: Document is not valid YAML
 severity: error
 default: on
 since: 0.1.0
-review-only: [template-applied]
+concern: syntax
 docs: |
   `kubectl`, Helm and GitOps controllers cannot read this document. The message uses their wording, so you can match it
   with their logs. It points to the first invalid character, or to the unclosed quote or bracket. Other documents in the
@@ -23,7 +23,6 @@ links:
 peers:
   monokle: [YML001, YML002, YML003, YML004, YML005, YML006, YML007, YML008, YML009, YML011, YML012, YML013, YML014, YML015, YML016, YML017, YML018, YML019, YML020, YML021]
 
-concern: syntax
 server: refuses
 cases:
   unreadable: {}

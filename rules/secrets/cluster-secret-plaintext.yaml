@@ -2,6 +2,7 @@ summary: Cluster root credentials are stored in plain text
 severity: error
 default: on
 since: 0.1.0
+concern: disclosure
 docs: |
   Talos, k3s, RKE2 and kubeadm configurations and kubeconfigs can contain keys or tokens that give full control of the
   cluster. Certificate authority keys cannot be revoked, so a leak can force you to rebuild it.

@@ -2,6 +2,8 @@ summary: Manifest contains a known type of credential
 severity: error
 default: on
 since: 0.1.0
+concern: disclosure
+reads: both
 docs: |
   Many credentials have a recognizable prefix (`ghp_`, `AKIA`, `glpat-`), and attackers find them within minutes of a
   push. Revoke the credential first, because it stays in the Git history. Then read the new one from a Secret.
@@ -29,7 +31,6 @@ peers:
      ALL_EXPOSED_SECRET_PRIVATEKEY]
 
 target: object
-concern: disclosure
 help: revoke the credential, then use an external or encrypted Secret
 params:
   allowed: []
@@ -100,11 +101,11 @@ examples:
       metadata: { name: ci }
       data:
         example: AKIAIOSFODNN7EXAMPLE
-        #        ^^^^^^^^^^^^^^^^^^^^ info: ConfigMap `ci` contains an example of an AWS access key
+        #        ^^^^^^^^^^^^^^^^^^^^ info: possible: ConfigMap `ci` contains an example of an AWS access key
         slack: https://hooks.slack.com/services/T00000000/B00000000/localPlaceholderHere
-        #              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: ConfigMap `ci` contains an example of a Slack webhook
+        #              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: possible: ConfigMap `ci` contains an example of a Slack webhook
         repeated: ghp_xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx
-        #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: ConfigMap `ci` contains an example of a GitHub token
+        #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: possible: ConfigMap `ci` contains an example of a GitHub token
   good:
     - |
       # A provider's name followed by an unrelated value.

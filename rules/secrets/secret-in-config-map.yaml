@@ -63,9 +63,9 @@ examples:
       metadata: { name: shop }
       data:
         AWS_SECRET_ACCESS_KEY: xxxxx
-        #                      ^^^^^ info: `AWS_SECRET_ACCESS_KEY` of ConfigMap `shop` is a placeholder for a secret
+        #                      ^^^^^ info: possible: `AWS_SECRET_ACCESS_KEY` of ConfigMap `shop` is a placeholder for a secret
         ssh: "-----BEGIN PRIVATE KEY-----\nxxxxxxxx\n-----END PRIVATE KEY-----"
-        #    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: `ssh` of ConfigMap `shop` is a placeholder for a secret
+        #    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: possible: `ssh` of ConfigMap `shop` is a placeholder for a secret
     - |
       apiVersion: v1
       kind: ConfigMap
@@ -74,7 +74,7 @@ examples:
         adminPassword: password
         #              ^^^^^^^^ `adminPassword` of ConfigMap `operator` contains a plain-text secret
         infrastructure_roles_secret: postgresql-infrastructure-roles
-        #                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: `infrastructure_roles_secret` of ConfigMap `operator` is named like a secret
+        #                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: possible: `infrastructure_roles_secret` of ConfigMap `operator` is named like a secret
   good:
     - |
       # The field whose lines Fluent Bit joins.

@@ -78,11 +78,11 @@ examples:
             image: registry.example/shop:1.4.2
             env:
               - { name: DB_PASSWORD, value: your-password-here }
-              #                             ^^^^^^^^^^^^^^^^^^ info: variable `DB_PASSWORD` of container `shop` is a placeholder for a secret
+              #                             ^^^^^^^^^^^^^^^^^^ info: possible: variable `DB_PASSWORD` of container `shop` is a placeholder for a secret
               - { name: WEBHOOK_SECRET, value: webhook-server-cert }
-              #                                ^^^^^^^^^^^^^^^^^^^ info: variable `WEBHOOK_SECRET` of container `shop` might contain a plain-text secret
+              #                                ^^^^^^^^^^^^^^^^^^^ info: possible: variable `WEBHOOK_SECRET` of container `shop` might contain a plain-text secret
               - { name: SECRET_SHOP, value: hunter }
-              #                             ^^^^^^ info: variable `SECRET_SHOP` of container `shop` might contain a plain-text secret
+              #                             ^^^^^^ info: possible: variable `SECRET_SHOP` of container `shop` might contain a plain-text secret
               - { name: ADMIN_PASSWORD, value: "1234" }
               #                                ^^^^^^ variable `ADMIN_PASSWORD` of container `shop` contains a plain-text secret
   good:

@@ -2,6 +2,7 @@ summary: ValidatingAdmissionPolicy denies the object
 severity: error
 default: opt-in
 since: 0.1.0
+class: value
 docs: |
   A cluster with this policy and binding rejects the object, which stops the deployment partway. The finding shows the
   policy's own message.

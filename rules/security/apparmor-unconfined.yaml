@@ -2,7 +2,6 @@ summary: Pod or container disables AppArmor
 severity: warning
 default: on
 since: 0.1.0
-review-only: [apparmor-unconfined]
 docs: |
   The runtime's default AppArmor profile blocks mounts, writes to `/proc/sys` and access to other processes.
   `Unconfined` removes this protection. If the application needs more access, use a custom `Localhost` profile.

@@ -2,7 +2,6 @@ summary: Container adds a dangerous capability
 severity: error
 default: on
 since: 0.1.0
-review-only: [limited]
 docs: |
   Some capabilities are almost equivalent to root on the node. `SYS_ADMIN` mounts file systems, `SYS_MODULE` loads
   kernel code, `DAC_READ_SEARCH` reads any file, and `BPF` observes and changes the kernel. `ALL` includes them all.

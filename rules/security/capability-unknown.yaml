@@ -2,6 +2,7 @@ summary: Container adds or drops an unknown capability
 severity: error
 default: on
 since: 0.1.0
+concern: function
 docs: |
   The API server accepts any capability name. CRI-O and crun then refuse to start the container. containerd with runc
   only logs the name on the node, so the intended capability is not added or dropped.

@@ -2,7 +2,6 @@ summary: Pod uses the host network
 severity: warning
 default: on
 since: 0.1.0
-review-only: [host-network, node-dns]
 docs: |
   With `hostNetwork`, a pod bypasses NetworkPolicies and can reach node-local services such as the kubelet and cloud
   metadata. Its ports conflict with others on the node. It also cannot resolve Services unless you set

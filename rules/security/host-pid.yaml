@@ -2,7 +2,6 @@ summary: Pod shares the host PID namespace
 severity: error
 default: on
 since: 0.1.0
-review-only: [job]
 docs: |
   With `hostPID`, a pod sees all processes on the node. As the same user, it can kill them, attach to them and read
   passwords from their environment in `/proc`. As root with `SYS_PTRACE`, it controls the node.

@@ -2,7 +2,6 @@ summary: Container is privileged
 severity: error
 default: on
 since: 0.1.0
-review-only: [node-setup, user-namespace, pod-run-once]
 docs: |
   A privileged container has all capabilities and devices, and no seccomp or AppArmor restrictions. An attacker who
   compromises it or its image controls the node, with all its disks, containers and credentials.

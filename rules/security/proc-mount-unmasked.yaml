@@ -2,7 +2,6 @@ summary: Container has an unmasked `/proc`
 severity: warning
 default: on
 since: 0.1.0
-review-only: [proc-mount-unmasked]
 docs: |
   The runtime hides or write-protects the parts of `/proc` that control the kernel, such as `/proc/kcore`,
   `/proc/sysrq-trigger` and `/proc/sys`. `procMount: Unmasked` exposes them.

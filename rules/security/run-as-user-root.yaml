@@ -2,7 +2,6 @@ summary: Pod or container explicitly runs as root
 severity: warning
 default: on
 since: 0.1.0
-review-only: [run-as-user-root]
 docs: |
   Root in a container is also root for mounted host files, for devices, and after a container escape. `runAsUser: 0`
   overrides even an image's `USER 1000`. Combined with `runAsNonRoot: true`, it stops the container from starting.

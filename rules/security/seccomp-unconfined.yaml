@@ -2,7 +2,6 @@ summary: Pod or container disables seccomp
 severity: warning
 default: on
 since: 0.1.0
-review-only: [seccomp-unconfined]
 docs: |
   The runtime's default seccomp profile blocks about 60 system calls that kernel exploits use and ordinary applications
   do not. `Unconfined` disables it.

@@ -2,7 +2,6 @@ summary: Container command calls `sudo`
 severity: warning
 default: on
 since: 0.1.0
-review-only: [sudo-in-command]
 docs: |
   `sudo` requires a setuid binary in the image and `allowPrivilegeEscalation`, and both help an attacker become root.
   Under the `restricted` Pod Security level, the command fails.

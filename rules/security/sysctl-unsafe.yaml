@@ -2,7 +2,6 @@ summary: Pod sets an unsafe sysctl
 severity: warning
 default: on
 since: 0.1.0
-review-only: [sysctl-unsafe]
 docs: |
   Unsafe sysctls can affect other pods or the node. The kubelet rejects them with `SysctlForbidden` unless they are in
   `--allowed-unsafe-sysctls`.

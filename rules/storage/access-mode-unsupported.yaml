@@ -2,6 +2,7 @@ summary: Storage driver does not support the claim's mode
 severity: error
 default: on
 since: 0.1.0
+concern: function
 docs: |
   Block storage such as EBS, GCE and Azure disks or Ceph RBD attaches to one node. A `ReadWriteMany` claim stays
   Pending, or fails when a second node needs it. Conversely, file storage cannot provide block devices (case `block`).

@@ -2,7 +2,6 @@ summary: Database stores its data on ephemeral storage
 severity: error
 default: on
 since: 0.1.0
-review-only: [loseable]
 docs: |
   If the data directory has no volume, or only an `emptyDir` or `ephemeral` volume, all data is lost when the pod is
   replaced. Any eviction or node upgrade causes this.
@@ -17,7 +16,6 @@ links:
   - https://kubernetes.io/docs/tasks/run-application/run-replicated-stateful-application/
 
 target: pod
-concern: fitness
 help: |
   mount a claim at the data directory:
   volumes:

@@ -2,6 +2,7 @@ summary: Database volume does not cover the data directory
 severity: error
 default: on
 since: 0.1.0
+concern: function
 docs: |
   The claim is mounted but stays empty. The database writes to another directory, which is lost with the container.
 

@@ -2,6 +2,7 @@ summary: Default StorageClass is missing or ambiguous
 severity: warning
 default: on
 since: 0.1.0
+class: conflict
 docs: |
   A claim without `storageClassName` gets the default class. Mark exactly one class as the default, and set the class
   explicitly for important data.

@@ -1,7 +1,6 @@
 summary: StorageClass uses a development provisioner
 severity: warning
 default: on
-review-only: [provisioner]
 since: 0.1.0
 docs: |
   The provisioners of minikube, microk8s and Docker Desktop, and the sample driver `hostpath.csi.k8s.io`, create a

@@ -2,6 +2,8 @@ summary: "`emptyDir.medium` is invalid"
 severity: error
 default: on
 since: 0.1.0
+concern: function
+class: value
 docs: |
   `medium` must be empty, `Memory`, `HugePages` or `HugePages-<size>`, and is case-sensitive. The API server accepts any
   value, but the pod then stays in `ContainerCreating` with `unknown storage medium`.

@@ -2,7 +2,6 @@ summary: "`emptyDir` has no effective size limit"
 severity: warning
 default: opt-in
 since: 0.1.0
-review-only: [memory]
 docs: |
   An `emptyDir` without `sizeLimit` can fill the node's memory or disk. With `medium: Memory`, its files count toward
   the memory of the container that writes them.

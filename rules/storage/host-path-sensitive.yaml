@@ -2,7 +2,6 @@ summary: Pod mounts a sensitive host path
 severity: error
 default: on
 since: 0.1.0
-review-only: [read-only]
 docs: |
   Writing to `/etc`, `/usr` or `/root` lets a pod run code on the node. Reading `/var/lib/kubelet` or `/var/lib/etcd`
   reveals the Secrets of other pods or of the whole cluster. `/` includes them all.

@@ -1,7 +1,6 @@
 summary: Mount path is relative or duplicated
 severity: warning
 default: on
-review-only: [relative]
 since: 0.1.0
 docs: |
   A relative `mountPath` is resolved from the container's root, not its working directory: `data` means `/data` (case
@@ -20,7 +19,7 @@ help: |
   volumeMounts:
     - { name: data, mountPath: /data }
 cases:
-  relative: {}
+  relative: { severity: info }
   same-path: {}
 
 examples:
@@ -36,7 +35,7 @@ examples:
             workingDir: /srv/web
             volumeMounts:
               - { name: data, mountPath: data }
-              #                          ^^^^ container `web` has the relative mount path `data`, which means `/data`
+              #                          ^^^^ info: container `web` has the relative mount path `data`, which means `/data`
               - { name: conf, mountPath: /etc/web }
               #                          -------- this mount is hidden
               - { name: more, mountPath: /etc/web/ }
@@ -54,7 +53,7 @@ examples:
               - name: fetch
                 image: registry.example/fetch:1.4.2
                 volumeMounts: [{ name: cache, mountPath: ~/.cache }]
-                #                                        ^^^^^^^^ container `fetch` has the relative mount path `~/.cache`, which means `/~/.cache`
+                #                                        ^^^^^^^^ info: container `fetch` has the relative mount path `~/.cache`, which means `/~/.cache`
             containers:
               - name: build
                 image: registry.example/build:1.4.2
@@ -62,7 +61,7 @@ examples:
                   - { name: source, mountPath: /src }
                   #                            ---- this mount is hidden
                   - { name: target, mountPath: ./src }
-                  #                            ^^^^^ container `build` has the relative mount path `./src`, which means `/src`
+                  #                            ^^^^^ info: container `build` has the relative mount path `./src`, which means `/src`
                   #                            ^^^^^ container `build` mounts two volumes at `/src`
   good:
     - |

@@ -2,7 +2,6 @@ summary: Important data is stored on only one node
 severity: warning
 default: on
 since: 0.1.0
-review-only: [one-of-many]
 docs: |
   Volumes from local-path (the k3s default), OpenEBS hostpath, LVM and TopoLVM exist on one node. The pod is down while
   that node is updated, and the data is lost if it fails. The same applies to replicated storage with one replica.

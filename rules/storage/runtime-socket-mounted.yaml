@@ -2,7 +2,6 @@ summary: Pod mounts the container runtime socket
 severity: error
 default: on
 since: 0.1.0
-review-only: [daemon-set]
 docs: |
   The runtime socket has no authentication and can start privileged containers. Access to it, or to a parent directory,
   is root access to the node. A read-only mount does not restrict a socket.

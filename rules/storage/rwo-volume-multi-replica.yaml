@@ -2,6 +2,7 @@ summary: Several pods share a `ReadWriteOnce` claim
 severity: error
 default: on
 since: 0.1.0
+concern: function
 docs: |
   A `ReadWriteOnce` volume attaches to one node. A replica on another node stays in `ContainerCreating` with
   `Multi-Attach error for volume`. With `ReadWriteOncePod`, the second pod never starts.

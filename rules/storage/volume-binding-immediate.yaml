@@ -2,7 +2,6 @@ summary: StorageClass binds volumes before pods are scheduled
 severity: warning
 default: on
 since: 0.1.0
-review-only: [node, zone]
 docs: |
   With `volumeBindingMode: Immediate` (the default), a volume is created on an arbitrary node or in an arbitrary zone.
   If the pod cannot run there, it stays Pending with `volume node affinity conflict`.

@@ -2,6 +2,7 @@ summary: Volume mount is undefined or duplicated
 severity: error
 default: on
 since: 0.1.0
+class: value
 docs: |
   Each mount must refer to a pod volume or a StatefulSet claim template. Schema validation does not catch these
   mistakes, but the API server rejects them:

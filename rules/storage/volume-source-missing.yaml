@@ -2,6 +2,8 @@ summary: Volume has no source
 severity: error
 default: on
 since: 0.1.0
+concern: function
+class: value
 docs: |
   The API server turns a volume without a source into an `emptyDir`. The pod starts, but its data is lost with it. The
   usual cause is wrong indentation or an empty template.

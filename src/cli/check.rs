@@ -5,9 +5,9 @@ use std::path::PathBuf;
 use clap::Args;
 
 use super::RuleSource;
-use crate::config::{self, Color, FailOn, Show};
+use crate::config::{self, Color, FailOn};
 use crate::finding::Applicability;
-use crate::report::Format;
+use crate::report::{Format, Show};
 use crate::schema::Location;
 use crate::source::Since;
 use crate::value::version;
@@ -71,7 +71,7 @@ pub(super) struct Check {
     #[arg(long, value_enum, value_name = "SEVERITY")]
     fail_on: Option<FailOn>,
 
-    /// Include output that is hidden by default.
+    /// Also write advice, the findings that are hidden for a reason, or the coverage.
     #[arg(long, value_enum, value_name = "WHAT", value_delimiter = ',')]
     show: Vec<Show>,
 
@@ -229,6 +229,7 @@ impl Check {
 impl RunFlags {
     pub(super) fn into_options(self) -> config::Options {
         config::Options {
+            are_paths_typed: true,
             exclude: self.exclude,
             schemas: self.schema_location,
             kubernetes: self.kubernetes_version.into_iter().collect(),

@@ -3,9 +3,10 @@
 use clap::ValueEnum;
 use clap::builder::PossibleValue;
 
-use crate::config::{Color, FailOn, Listing, Page, Show};
-use crate::finding::Severity;
+use crate::config::{Color, FailOn, Listing, Page};
+use crate::finding::{Purpose, Reason, Severity};
 use crate::helm::HelmVersion;
+use crate::report::Show;
 use crate::survey;
 
 /// Implements [`ValueEnum`] for types of lower layers, which do not use clap. Each row is a word, its value and optional help.
@@ -52,8 +53,16 @@ choices! {
     Show {
         "coverage" => Self::Coverage, "Every input, and whether it was checked";
         "info" => Self::Info, "Findings of severity `info`";
-        "suppressed" => Self::Suppressed, "Suppressed findings";
-        "possible" => Self::Possible, "Findings with low confidence";
+        "all" => Self::All, "Every finding";
+        "suppressed" => Self::Hidden(Reason::Suppressed), "What a comment, an annotation or the configuration accepts";
+        "baseline" => Self::Hidden(Reason::Baseline), "What the baseline lists";
+        "existing" => Self::Hidden(Reason::Existing), "What existed before the change";
+        "possible" => Self::Hidden(Reason::Possible), "What the files do not prove";
+        "sample" => Self::Hidden(Reason::Purpose(Purpose::Sample)), "What does not matter in a sample";
+        "vendored" => Self::Hidden(Reason::Purpose(Purpose::Vendored)), "What does not matter in the files of others";
+        "template" => Self::Hidden(Reason::Purpose(Purpose::Template)), "What a program or a user still fills in";
+        "test-data" => Self::Hidden(Reason::Purpose(Purpose::TestData)), "Findings in test data";
+        "unused" => Self::Hidden(Reason::Purpose(Purpose::Unused)), "Findings in files that nothing applies";
     }
     survey::Format {
         "text" => Self::Text, "For a terminal";

@@ -6,8 +6,8 @@ use super::output::write;
 use super::run::{Run, nothing_linted};
 use super::terminal::{self, Progress};
 use super::{CLEAN, Error, FOUND, cannot_write, fail, fix, since};
-use crate::config::{Baseline, Configuration, Options, Output, Show};
-use crate::finding::{Outcome, Problem, Report, Severity};
+use crate::config::{Baseline, Configuration, Options, Output};
+use crate::finding::{Finding, Outcome, Problem, Report, Severity};
 use crate::report::{self, Format, View};
 use crate::source::{self, Discovery, resolved};
 
@@ -19,20 +19,19 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     let (configuration, discovery) = (&run.configuration, &run.discovery);
     let is_sarif = |output: &Output| output.format == Format::Sarif;
     let cache = crate::render::RenderCache::default();
-    let linter = run.linter(options).caching(&cache);
+    let accepted = baseline.as_ref().filter(|_| !options.write_baseline);
+    let linter = run.linter(options).caching(&cache).with_baseline(accepted);
     let mut linter = linter.hashing_lines(options.outputs.iter().any(is_sarif));
     let threshold = configuration.threshold(options);
-    if is_overview(options, threshold) {
-        linter = linter.triaging(discovery);
-    }
-    let view = view(options, threshold);
+
+    let view = view(options);
     let changed = run.past.as_ref().filter(|past| past.differs(discovery));
     if options.since.is_some() && changed.is_none() {
         return since::unchanged(options, &linter, &view);
     }
-    let before = changed
-        .map(|past| since::lint_past(options, &mut linter, &run, past))
-        .transpose()?;
+    if let Some(past) = changed {
+        since::lint_past(options, &mut linter, &run, past)?;
+    }
     let asked = discovery
         .sources
         .iter()
@@ -43,17 +42,7 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     if options.write_baseline {
         return renew(baseline, options, discovery, &report, &view, configuration);
     }
-    let drop_existing = |report: &mut Report, options: &Options| {
-        let gone = baseline
-            .as_ref()
-            .map_or_else(Vec::new, |baseline| baseline.apply(report));
-        linter.enforce(report);
-        if let Some((past, before)) = changed.zip(before.as_ref()) {
-            since::keep_new(report, before, options, &linter, past);
-        }
-        gone
-    };
-    let gone = drop_existing(&mut report, options);
+    let gone = std::mem::take(&mut report.stale);
     if let Some(applicability) = options.fix {
         let result = fix::compute(
             options,
@@ -73,9 +62,7 @@ pub fn check(options: &Options) -> Result<u8, Error> {
                     &run.excludes,
                     run.past.as_deref(),
                 )?;
-                let mut report = linter.lint(&discovery, &|_| ());
-                drop_existing(&mut report, &options);
-                Ok(report)
+                Ok(linter.lint(&discovery, &|_| ()))
             },
         )?;
         if options.diff {
@@ -102,17 +89,6 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     } else {
         code
     })
-}
-
-/// Whether the run shows the state of a whole repository with the usual rules, and no gate or baseline depends on its warnings.
-fn is_overview(options: &Options, threshold: Option<Severity>) -> bool {
-    let is_repository = |path: &std::path::Path| source::repository(path) == Some(path);
-    matches!(&options.paths[..], [path] if is_repository(&resolved(path)))
-        && threshold.is_none_or(|severity| severity == Severity::Error)
-        && options.since.is_none()
-        && options.select.is_empty()
-        && options.profile.is_empty()
-        && !options.write_baseline
 }
 
 /// Loads the baseline, if there is one. The file must exist unless this run writes it.
@@ -179,18 +155,14 @@ fn print_stale(gone: &[Problem], options: &Options) {
     ));
 }
 
-/// Returns the display settings. Findings that fail the run are always shown.
-fn view(options: &Options, threshold: Option<Severity>) -> View {
-    let shows = |what| options.show.contains(&what);
+/// Returns the display settings.
+fn view(options: &Options) -> View {
     let color = terminal::uses_color(options.color);
     View {
         color,
         hyperlinks: color && terminal::links(),
         width: terminal::width(),
-        show_info: shows(Show::Info) || threshold == Some(Severity::Info),
-        show_suppressed: shows(Show::Suppressed),
-        show_possible: shows(Show::Possible),
-        show_coverage: shows(Show::Coverage),
+        show: options.show.clone(),
         show_sets: options.explain_set,
         all: options.all,
         statistics: options.statistics,
@@ -206,11 +178,16 @@ fn verdict(
     report: &Report,
     view: &View,
 ) -> u8 {
-    let is_failure = |finding: &&crate::finding::Finding| {
-        finding.suppressed.is_none()
-            && threshold.is_some_and(|severity| finding.severity >= severity)
+    let counts = |finding: &&Finding| {
+        finding.hidden.is_none() && threshold.is_some_and(|severity| finding.severity >= severity)
     };
-    if report::shown(report, view).any(|finding| is_failure(&finding)) {
+    let mut failures = report.findings.iter().filter(counts).peekable();
+    if failures.peek().is_some() {
+        if !failures.any(|finding| view.writes(finding)) {
+            terminal::print_stderr(
+                "findings of severity `info` fail this run; add `--show info` to list them",
+            );
+        }
         return FOUND;
     }
     if report.coverage.count(Outcome::Linted) == 0 && !options.allow_empty {

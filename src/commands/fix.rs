@@ -32,7 +32,7 @@ pub(super) fn compute(
         buffers: &options.buffers,
         applicability,
         find_breakage: &|buffers| find_breakage(options, run, buffers),
-        is_shown: &|finding| view.hides(finding).is_none(),
+        is_shown: &|finding| view.writes(finding),
         protection: &|path, text| protection(&resolved(Path::new(path)), text, &roots),
     };
     fixer.fix(report, check)

@@ -1,26 +1,15 @@
 //! `seaworthy init`: creates `seaworthy.yaml` in the current directory.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
 use super::{CLEAN, Error, fail, import, terminal};
-use crate::config::Policy;
+use crate::config::{DIRECTORY_NAMES, Policy};
 use crate::finding::{Coverage, Entry, Outcome};
 use crate::lint::Linter;
 use crate::report::{counted, schema_comment};
 use crate::source::{self, Discovery, Excludes, shown};
-
-/// Directories that usually contain third-party files.
-const VENDORED: [&str; 5] = [
-    "vendor",
-    "third_party",
-    "third-party",
-    "node_modules",
-    "charts",
-];
-/// How many paths are listed as examples.
-const LISTED: usize = 5;
 
 /// Creates a short `seaworthy.yaml` with commented examples. It never overwrites a file.
 pub fn init() -> Result<u8, Error> {
@@ -38,7 +27,7 @@ struct ProjectSummary {
     files: usize,
     /// The inputs that could not be checked, by reason.
     not_understood: BTreeMap<String, Vec<Entry>>,
-    vendored: BTreeSet<String>,
+
     others: Vec<String>,
 }
 
@@ -48,16 +37,13 @@ impl ProjectSummary {
         let coverage = Linter::new(&[], Policy::default())
             .lint(discovery, &|_| {})
             .coverage;
-        let vendored = discovery
-            .sources
-            .iter()
-            .filter_map(|source| vendored(&source.path));
+
         let others = import::find_configurations(Path::new("")).into_iter();
         Self {
             objects: coverage.objects(),
             files: coverage.count(Outcome::Linted),
             not_understood: not_understood(&coverage),
-            vendored: vendored.collect(),
+
             others: others.map(|file| shown(&file)).collect(),
         }
     }
@@ -70,23 +56,18 @@ impl ProjectSummary {
              fail-on: warning\n\n\
              # Change the severity of a rule or group, or set the parameters of a rule.\n\
              # rules:\n#   cpu-limit-set: off\n#   security: error\n\n\
-             # Skip these paths.\n",
-        );
-        let vendored: Vec<_> = self
-            .vendored
-            .iter()
-            .take(LISTED)
-            .map(|directory| format!("{directory}/**"))
-            .collect();
-        let vendored = if vendored.is_empty() {
-            vec!["vendor/**".to_owned()]
-        } else {
-            vendored
-        };
-        comment_list(&mut text, "exclude", &vendored);
+             # Skip these paths.\n# exclude: [build/**]\n\n\
+             # Say what files are for. This takes precedence over the names below.\n\
+             # purposes:\n#   template: [pkg/manifests/**]\n#   production: [docs/site/**]\n\n\
+             # Files below a directory with one of these names are not for production, unless Flux or Argo CD deploys them.\n\
+             directory-names:\n",
+);
+        for (purpose, names) in DIRECTORY_NAMES {
+            let _ = writeln!(text, "  {}: [{}]", purpose.name(), names.join(", "));
+        }
         text.push_str(
-            "\n# Suppress findings, with a reason.\n# overrides:\n#   - paths: [vendor/**]\n#     ignore:\n\
-             #       - rules: [host-network]\n#         reason: it is not ours\n\n\
+            "\n# Suppress findings, with a reason.\n# overrides:\n#   - paths: [monitoring/**]\n#     ignore:\n\
+             #       - rules: [host-network]\n#         reason: it measures the network of the node\n\n\
              # Check the files of a cluster together, to find missing objects.\n# clusters:\n\
              #   - name: production\n#     paths: [clusters/production/**]\n",
         );
@@ -133,25 +114,4 @@ fn not_understood(coverage: &Coverage) -> BTreeMap<String, Vec<Entry>> {
             .push(entry.clone());
     }
     alike
-}
-
-/// Returns the third-party directory that contains a file.
-fn vendored(path: &str) -> Option<String> {
-    let (directories, _) = path.rsplit_once('/')?;
-    let mut at = 0;
-    for name in directories.split('/') {
-        at += name.len();
-        if VENDORED.contains(&name) {
-            return path.get(..at).map(str::to_owned);
-        }
-        at += 1;
-    }
-    None
-}
-
-fn comment_list(text: &mut String, key: &str, items: &[String]) {
-    let _ = writeln!(text, "# {key}:");
-    for item in items {
-        let _ = writeln!(text, "#   - {item:?}");
-    }
 }

@@ -101,6 +101,7 @@ impl Run {
         let linter = Linter::with_policies(rules, policies.clone())
             .with(&self.configuration.clusters)
             .with_helm(options.helm_version, &self.values)
+            .with_typed_paths(options.are_paths_typed && !is_hook())
             .with_variants(variants);
         let linter = if options.isolated {
             linter

@@ -46,13 +46,14 @@ fn new_check() -> Box<Check> {
 /// Reads the configuration and the rules each time, which is cheap.
 fn check(options: &Options, cache: &RenderCache, results: &ResultCache) -> Result<Report, Error> {
     let run = Run::of(options)?;
-    let linter = run.linter(options).caching(cache).reusing(results);
-    let mut report = linter.lint(&run.discovery, &|_| ());
+    let baseline = baseline(options, &run.configuration)?;
+    let linter = run
+        .linter(options)
+        .caching(cache)
+        .reusing(results)
+        .with_baseline(baseline.as_ref());
+    let report = linter.lint(&run.discovery, &|_| ());
     results.evict_unused();
     cache.evict_unused();
-    if let Some(baseline) = baseline(options, &run.configuration)? {
-        drop(baseline.apply(&mut report));
-        linter.enforce(&mut report);
-    }
     Ok(report)
 }

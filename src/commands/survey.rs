@@ -17,11 +17,15 @@ pub fn survey(options: &Options, format: Format, file: Option<&Path>) -> Result<
     crate::lint::use_threads(options.jobs).map_err(fail)?;
     let run = Run::of(options)?;
     let progress = Progress::new(options.progress, run.discovery.sources.len());
-    let (report, set_surveys) = run.linter(options).observe(
-        &run.discovery,
-        &|sources| progress.advance(sources),
-        &|set, name, place| survey::collect(set, name, place),
-    );
+    let baseline = super::check::baseline(options, &run.configuration)?;
+    let (report, set_surveys) = run
+        .linter(options)
+        .with_baseline(baseline.as_ref())
+        .observe(
+            &run.discovery,
+            &|sources| progress.advance(sources),
+            &|set, name, place| survey::collect(set, name, place),
+        );
     progress.finish();
     let survey = Survey::of(&report, set_surveys, &run.switched_off());
     write(&survey, options, format, file)?;

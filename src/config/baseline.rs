@@ -14,7 +14,9 @@ use serde_json::Value;
 
 use super::find::ConfigError;
 use super::read::{Key, Keyed, Noun, Read, Reader, key, mark};
-use crate::finding::{Finding, Outcome, Problem, Report, ResolvedLocation};
+use crate::finding::{
+    Finding, Outcome, Problem, Report, ResolvedLocation, Suppression, SuppressionKind,
+};
 use crate::report::{self, View};
 use crate::source::{Locator, confine_link, read_file, shown};
 use crate::span::Span;
@@ -69,17 +71,42 @@ impl Baseline {
         }
     }
 
-    /// Suppresses one finding per entry. Returns the stale entries among the files and rules of this run.
+    /// Finds the entry of each finding that is not suppressed otherwise, and the stale entries among the files and rules of this run.
     #[must_use]
-    pub fn apply(&self, report: &mut Report) -> Vec<Problem> {
+    pub fn find(&self, report: &Report) -> (Vec<Option<Suppression>>, Vec<Problem>) {
         let keys = KeyBuilder::new(&self.path);
-        let new = report.findings.iter_mut();
-        let new = new.filter(|finding| finding.suppressed.is_none());
-        let new = new.map(|finding| (keys.known(finding), finding)).collect();
-        let gone = matching::suppress_matching(&self.entries, new);
+        let open = report.findings.iter().map(|finding| {
+            finding
+                .facts
+                .suppression
+                .is_none()
+                .then(|| keys.known(finding))
+        });
+        let known: Vec<_> = self
+            .entries
+            .iter()
+            .map(|entry| Some(entry.known.clone()))
+            .collect();
+        let found = matching::pair(known, open.collect());
+        let used: HashSet<_> = found.iter().flatten().copied().collect();
         let scope = RunScope::of(report, &keys);
-        let gone = gone.into_iter().filter(|entry| scope.covers(&entry.known));
-        gone.filter_map(Entry::stale_problem).collect()
+        let entries = self.entries.iter().enumerate();
+        let stale =
+            entries.filter(|(index, entry)| !used.contains(index) && scope.covers(&entry.known));
+        let suppression = |index: Option<usize>| {
+            Some(Suppression {
+                place: self.entries[index?].place.clone()?,
+                reason: String::new(),
+                peer: None,
+                kind: SuppressionKind::Baseline,
+            })
+        };
+        (
+            found.into_iter().map(suppression).collect(),
+            stale
+                .filter_map(|(_, entry)| entry.stale_problem())
+                .collect(),
+        )
     }
 
     /// Replaces the entries with the shown findings. Entries for files and rules outside this run are kept.
@@ -87,7 +114,7 @@ impl Baseline {
     pub fn renewed(self, report: &Report, view: &View) -> Self {
         let keys = KeyBuilder::new(&self.path);
         let scope = RunScope::of(report, &keys);
-        let shown = report::shown(report, view).filter(|finding| finding.suppressed.is_none());
+        let shown = report::shown(report, view).filter(|finding| finding.hidden.is_none());
         let shown = shown.map(|finding| Entry {
             known: keys.known(finding),
             place: None,
@@ -121,40 +148,21 @@ impl Baseline {
     }
 }
 
-/// Removes the findings that `before` also has, matched as in a baseline. Returns how many it removed.
+/// For each finding, the index of the same finding in `before`, matched as in a baseline. Suppressed findings have none.
 #[must_use]
-pub fn keep_new(report: &mut Report, before: &Report) -> usize {
+pub fn counterparts(findings: &[Finding], before: &[Finding]) -> Vec<Option<usize>> {
     let keys = KeyBuilder::new(Path::new(""));
-    let old = before
-        .findings
-        .iter()
-        .filter(|old| !has_spread(old, report));
-    let old = old.filter(|finding| finding.suppressed.is_none());
-    let old = old.map(|finding| Entry {
-        known: keys.known(finding),
-        place: Some(finding.place.clone()),
-    });
-    let old: Vec<_> = old.collect();
-    let was_suppressed = |finding: &Finding| finding.suppressed.is_some();
-    let before: Vec<_> = report.findings.iter().map(was_suppressed).collect();
-    let open = report.findings.iter_mut();
-    let open = open.filter(|finding| finding.suppressed.is_none());
-    let open = open.map(|finding| (keys.known(finding), finding)).collect();
-    matching::suppress_matching(&old, open);
-    let count = report.findings.len();
-    let mut before = before.into_iter();
-    let is_kept = |finding: &Finding| before.next() == Some(true) || finding.suppressed.is_none();
-    report.findings.retain(is_kept);
-    count - report.findings.len()
-}
-
-/// Whether a finding that only some overlays had is now in another one.
-fn has_spread(old: &Finding, now: &Report) -> bool {
-    let is_same = |new: &&Finding| {
-        new.rule == old.rule && new.place.path == old.place.path && new.pointer == old.pointer
+    let key = |finding: &Finding| {
+        finding
+            .facts
+            .suppression
+            .is_none()
+            .then(|| keys.known(finding))
     };
-    let is_wider = |new: &Finding| new.only_in.is_empty() || new.only_in.len() > old.only_in.len();
-    !old.only_in.is_empty() && now.findings.iter().filter(is_same).map(is_wider).min() == Some(true)
+    matching::pair(
+        before.iter().map(key).collect(),
+        findings.iter().map(key).collect(),
+    )
 }
 
 impl fmt::Display for Baseline {

@@ -17,6 +17,8 @@ pub struct DeclaredCluster {
     pub cluster: Cluster,
     /// The namespace of objects that name none.
     pub namespace: Option<Namespace>,
+    /// The file and the line of its name.
+    pub place: (std::sync::Arc<str>, u32),
     pub(super) name: Option<Word>,
     pub(super) paths: Paths,
     pub(super) versions: Versions,
@@ -54,9 +56,11 @@ impl Keyed for DeclaredCluster {
                 "Set this if the files define everything in the cluster. A reference to any other object is then an error.",
                 |own| &mut own.cluster.complete,
             ),
-            key("role", "The purpose of the cluster.", |own| {
-                &mut own.cluster.role
-            }),
+            key(
+                "role",
+                "What the cluster is for. The files of a `development` cluster are samples; those of any other are meant for production.",
+                |own| &mut own.cluster.role,
+            ),
             key("nodes", "The number of nodes.", |own| {
                 &mut own.cluster.nodes
             }),

@@ -60,13 +60,24 @@ impl Configuration {
     /// Compiles the globs and completes the clusters.
     pub(super) fn finish(&mut self, directory: &Path, reader: &mut Reader<'_>) {
         self.excluded = matcher(directory, &self.exclude, reader);
+        let purposes = self.purposes.0.iter();
+        self.purpose_globs = purposes
+            .map(|(.., paths)| matcher(directory, &paths.0, reader))
+            .collect();
         for own in &mut self.overrides {
             own.finish(|globs| matcher(directory, globs, reader));
         }
         for declared in &mut self.clusters {
             declared.files = matcher(directory, &declared.paths.0, reader);
-            let DeclaredCluster { cluster, name, .. } = declared;
+            let DeclaredCluster {
+                cluster,
+                name,
+                place,
+                ..
+            } = declared;
             if let Some(name) = name {
+                let at = reader.places.place(name.span);
+                *place = (at.path, at.start.line);
                 cluster.name = name.text.as_str().into();
             }
         }

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use super::cluster::DeclaredCluster;
 use super::options::Options;
 use super::overrides::Override;
+use super::purposes::{ByPurpose, PurposePaths};
 use super::read::{Key, Keyed, Reader, key};
 use super::roles::Roles;
 use super::setting::Setting;
@@ -46,6 +47,10 @@ pub struct Configuration {
     pub registries: Vec<Arc<str>>,
     /// The paths to skip.
     pub exclude: Vec<Glob>,
+    /// What files are for.
+    pub(super) purposes: PurposePaths,
+    /// The directory names that replace the default ones of a purpose.
+    pub(super) directory_names: ByPurpose<Vec<Arc<str>>>,
     /// The lowest severity that fails the run.
     pub fail_on: Option<FailOn>,
     /// Whether the run fails if something could not be checked.
@@ -64,6 +69,8 @@ pub struct Configuration {
     pub(super) schemas: Arc<Locations>,
     /// `exclude`, ready to match.
     pub(super) excluded: Globs,
+    /// Each entry of `purposes`, ready to match.
+    pub(super) purpose_globs: Vec<Globs>,
     pub(super) path: Arc<str>,
     pub(super) text: String,
     /// The extended files, lowest precedence first.
@@ -124,6 +131,16 @@ impl Keyed for Configuration {
                 "exclude",
                 "Files and directories to skip. `--exclude` adds to it.",
                 |file| &mut file.exclude,
+            ),
+            key(
+                "purposes",
+                "What files are for: `production`, `sample`, `vendored`, `template`, `test-data` or `unused`, each with its globs. It takes precedence over all other evidence. If several match, the last one wins.",
+                |file| &mut file.purposes,
+            ),
+            key(
+                "directory-names",
+                "The whole directory names that give files a purpose if nothing else does. A list replaces the default list of its purpose, which `seaworthy init` writes.",
+                |file| &mut file.directory_names,
             ),
             key(
                 "fail-on",

@@ -13,6 +13,7 @@ mod options;
 mod overrides;
 mod policy;
 mod profiles;
+mod purposes;
 mod read;
 mod roles;
 mod schema;
@@ -21,18 +22,19 @@ mod setting;
 mod severities;
 mod values;
 
-pub use baseline::{Baseline, keep_new};
+pub use baseline::{Baseline, counterparts};
 pub use cluster::DeclaredCluster;
 pub use file::Configuration;
 pub use find::ConfigError;
 pub use names::UnknownWord;
 pub use options::{
-    Color, ImportOptions, Listing, Options, Output, Page, RenderOptions, RuleSource, Show,
+    Color, ImportOptions, Listing, Options, Output, Page, RenderOptions, RuleSource,
     ValuesArgument, format_for_here,
 };
 pub use overrides::{Day, Ignore, Override};
 pub use policy::{AcceptedWord, IgnoreEntry, Policy, ViolationContext};
 pub use profiles::{Profile, profiles};
+pub use purposes::{DIRECTORY_NAMES, PurposeSettings};
 pub use schema::{reference, schema};
 pub use selection::Selection;
 pub use setting::Setting;

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use super::values::{FailOn, Versions};
 use crate::finding::Applicability;
-use crate::report::Format;
+use crate::report::{Format, Show};
 use crate::schema::Location;
 use crate::source::{Buffers, Since};
 
@@ -22,6 +22,8 @@ pub struct Options {
     pub diff: bool,
     /// Whether the command line has no path, so that `paths` is the current directory.
     pub is_default_path: bool,
+    /// Whether a person chose the paths, and not a hook or an editor. A path inside `examples` is then checked as production.
+    pub are_paths_typed: bool,
     /// The reports to write; at least one.
     pub outputs: Vec<Output>,
     /// Profiles that replace the default selection.
@@ -163,19 +165,6 @@ pub enum Page {
     Markdown,
     /// For programs.
     Json,
-}
-
-/// Output that is hidden by default.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Show {
-    /// Every input, and whether it was checked.
-    Coverage,
-    /// Findings of severity `info`.
-    Info,
-    /// Suppressed findings.
-    Suppressed,
-    /// Findings with low confidence.
-    Possible,
 }
 
 /// When to use color.

@@ -9,41 +9,15 @@ use super::file::Configuration;
 use super::names::{Names, Part, UnknownWord, part};
 use super::options::Options;
 use super::overrides::{Ignore, Override};
+use super::purposes::PurposeSettings;
 use super::selection::Selection;
 use super::severities::{Severities, add_levels};
 use super::values::{Level, Word};
-use crate::finding::{
-    ApiServerAction, Finding, ProblemKind, ResolvedLocation, Severity, Violation,
-};
+use crate::finding::{ResolvedLocation, Severity, Violation};
 use crate::manifest::{Cluster, Object};
-use crate::rule::Rule;
-use crate::source::{FilePurpose, Locator, absolute};
+use crate::rule::{self, Rule};
+use crate::source::{Locator, absolute};
 use crate::value::Date;
-
-/// Rule groups about security and operations. Their findings do not keep an object from working.
-const FITNESS: [&str; 9] = [
-    "backup",
-    "bootstrap",
-    "ceph",
-    "control-plane",
-    "monitoring",
-    "rbac",
-    "registry",
-    "secrets",
-    "security",
-];
-
-fn concern(rule: &Rule) -> ProblemKind {
-    let is_fitness =
-        FITNESS.contains(&&*rule.group) || rule.file.topic.as_deref() == Some("node-access");
-    let is_refused = rule.file.server == Some(ApiServerAction::Refuses);
-    rule.file
-        .concern
-        .unwrap_or(match is_fitness && !is_refused {
-            true => ProblemKind::Fitness,
-            false => ProblemKind::Function,
-        })
-}
 
 /// The selection, severities and overrides for the files below one configuration.
 #[derive(Clone, Debug, Default)]
@@ -54,6 +28,8 @@ pub struct Policy {
     pub selection: Selection,
     /// The severities that apply without an override.
     pub severities: Severities,
+    /// What files are for.
+    pub purposes: PurposeSettings,
     overrides: Vec<ResolvedOverride>,
     enforced: FxHashSet<Part>,
     /// The absolute directory of the configuration, if it has a file.
@@ -98,8 +74,7 @@ pub struct AcceptedWord {
 pub struct ViolationContext<'a, 't> {
     /// The overrides that match its file, from [`Policy::overrides_for`].
     pub overrides: &'a [usize],
-    /// The purpose of its file.
-    pub purpose: FilePurpose,
+
     /// The object.
     pub object: Option<&'a Object<'t>>,
     /// The violation.
@@ -159,16 +134,27 @@ impl Policy {
                 .then(|| absolute(configuration.directory())),
             selection: Selection::configured(rules, configuration, options)?,
             severities: Severities::new(rules, configuration)?,
+            purposes: PurposeSettings::of(configuration),
             overrides,
         })
     }
 
-    /// Whether `enforce` lists the rule or case of a finding.
+    /// Whether `enforce` lists a rule, or this case of it.
     #[must_use]
-    pub fn enforces(&self, finding: &Finding, rules: &[Rule]) -> bool {
-        self.enforced.iter().any(|&(rule, case)| {
-            rules[rule].id == finding.rule && part(rule, rules, finding.case.as_deref()).1 == case
-        })
+    pub fn enforces(&self, rule: usize, rules: &[Rule], case: Option<&str>) -> bool {
+        self.enforced.contains(&part(rule, rules, case))
+    }
+
+    /// Whether `enforce` lists any rule.
+    #[must_use]
+    pub fn is_enforcing(&self) -> bool {
+        !self.enforced.is_empty()
+    }
+
+    /// The absolute directory of the configuration, if it has a file.
+    #[must_use]
+    pub fn directory(&self) -> Option<&Path> {
+        self.directory.as_deref()
     }
 
     /// Disables the custom rules that only other configurations load.
@@ -182,9 +168,24 @@ impl Policy {
         Self { cluster, ..self }
     }
 
-    /// Returns the depth of the configuration's directory, if it contains the absolute path `file`.
+    /// The index of the policy for a file: that of the nearest configuration above it, or else the first.
     #[must_use]
-    pub fn nearness(&self, file: &Path) -> Option<usize> {
+    pub fn nearest(policies: &[Self], file: &Path) -> usize {
+        if policies.len() == 1 {
+            return 0;
+        }
+        let place = absolute(file);
+        let near = |(index, policy): (usize, &Self)| Some((policy.nearness(&place)?, index));
+        policies
+            .iter()
+            .enumerate()
+            .filter_map(near)
+            .max()
+            .map_or(0, |(_, index)| index)
+    }
+
+    /// Returns the depth of the configuration's directory, if it contains the absolute path `file`.
+    fn nearness(&self, file: &Path) -> Option<usize> {
         match &self.directory {
             None => Some(0),
             Some(directory) => file
@@ -209,7 +210,7 @@ impl Policy {
             && self.level(part(rule, rules, case), about) != Some(Level::Off)
     }
 
-    /// Returns the configured severity, or else the rule's severity for this kind of file.
+    /// Returns the configured severity, or else that of the rule. A case never lowers an enforced rule to `info`.
     #[must_use]
     pub fn severity(
         &self,
@@ -222,10 +223,29 @@ impl Policy {
             return severity;
         }
         let severity = self.severities.of(rule, rules, about.violation);
-        if self.severities.is_set(part) || self.enforced.contains(&part) {
-            return severity;
+        let file = &rules[rule].file;
+        // An opt-in case reports something else, not a milder form of the same problem.
+        let is_opt_in = part
+            .1
+            .is_some_and(|case| file.cases.0[case].1.default == Some(rule::Default::OptIn));
+        let is_lowered = severity == Severity::Info && !self.severities.is_set(part) && !is_opt_in;
+        if is_lowered && self.enforced.contains(&part) {
+            file.severity
+        } else {
+            severity
         }
-        about.purpose.severity(severity, concern(&rules[rule]))
+    }
+
+    /// Whether the configuration sets the severity of a violation.
+    #[must_use]
+    pub fn sets_severity(
+        &self,
+        rule: usize,
+        rules: &[Rule],
+        about: ViolationContext<'_, '_>,
+    ) -> bool {
+        let part = part(rule, rules, about.violation.case.as_deref());
+        self.severities.is_set(part) || self.level(part, about).is_some()
     }
 
     /// The highest severity that a finding of the rule can have.

@@ -117,6 +117,7 @@ impl Choice for ClusterRole {
     const WORDS: &'static [(&'static str, Self)] = &[
         ("production", Self::Production),
         ("staging", Self::Staging),
+        ("development", Self::Development),
         ("tools", Self::Tools),
         ("monitoring", Self::Monitoring),
     ];

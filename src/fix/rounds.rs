@@ -170,7 +170,7 @@ impl Fixer<'_> {
         report.findings.iter().filter_map(|finding| {
             let fix = finding.fix.as_ref()?;
             let is_wanted = fix.applicability >= self.applicability
-                && finding.suppressed.is_none()
+                && finding.suppression().is_none()
                 && (self.is_shown)(finding);
             is_wanted.then_some((finding, &*fix.edits))
         })
@@ -188,7 +188,8 @@ impl Fixer<'_> {
         let fixed: HashSet<_> = applied.iter().map(identity).collect();
         let mut existing = HashMap::<_, isize>::new();
         let open = |finding: &&Finding| {
-            finding.suppressed.is_none() && (finding.object.is_none() || (self.is_shown)(finding))
+            finding.suppression().is_none()
+                && (finding.object.is_none() || (self.is_shown)(finding))
         };
         for finding in before.findings.iter().filter(open) {
             *existing.entry(key(finding)).or_default() += 1;

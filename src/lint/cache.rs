@@ -52,7 +52,7 @@ impl ResultCache {
                 (
                     &input.path,
                     input.kind,
-                    input.purpose,
+                    &input.purpose,
                     input.text.as_ref().ok(),
                 )
             })
@@ -67,7 +67,8 @@ impl ResultCache {
                 Arc::as_ptr(&part.unit.rendering),
                 owner,
                 &part.name,
-                part.purpose,
+                &part.purpose,
+                part.is_replaced,
                 part.is_requested,
             )
         });
@@ -75,6 +76,8 @@ impl ResultCache {
             set.title(set.grouped_by),
             set.may_hold_patches,
             set.may_be_patched,
+            set.is_undeployed,
+            set.is_in_failed_build,
             today,
         );
         let key = (

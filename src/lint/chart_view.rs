@@ -1,52 +1,40 @@
 //! Decides which violations in a rendered chart concern its author, and which its user.
 
 use super::Linter;
+use super::purpose::Purposes;
 use super::source_map::{MappedText, SourceMap};
-use crate::finding::{Label, Severity, Violation};
+use crate::finding::{Class, FilePurpose, Label, Purpose, Severity, Violation};
 use crate::helm;
 use crate::manifest::{ObjectSet, pointer_to};
 use crate::render::ChartInfo;
 use crate::rule::{Rule, RuleViolation, violation_at};
 use crate::span::{Location, OriginRole, Span};
+use crate::value::placeholder;
 use crate::yaml::{Kind, Node};
 
-/// The rules that an empty `resources` violates. The first one that does reports it for the whole chart.
-const RESOURCES: [&str; 4] = [
-    "memory-request-missing",
-    "cpu-request-missing",
-    "memory-limit-missing",
-    "platform-pod-best-effort",
-];
-/// The groups and rules that do not matter for `ci/*-values.yaml`: a test cluster keeps no data and no real secrets.
-const NOT_FOR_TESTS: [&str; 7] = [
-    "hpa-metric-request-missing",
-    "secrets",
-    "backup",
-    "chart-default-credential",
-    "database-storage-ephemeral",
-    "monitoring-storage-ephemeral",
-    "image-pull-policy-never",
-];
+/// A rule with this case reports it if the value comes from the defaults of a chart that is checked as its author's work.
+const CHART_DEFAULT: &str = "chart-default";
+
+/// The topic of the rules that an empty `resources` violates.
+const RESOURCES: &str = "resource-missing";
+
 const NAMESPACE_HARDCODED: &str = "chart-namespace-hardcoded";
 
-/// Drops what rests on placeholders, and lowers what the reader cannot or should not change.
+/// Drops what rests on unknown values, and gives the defaults of a chart their own case.
 pub(super) fn adjust(
     linter: &Linter<'_>,
     map: &SourceMap<'_>,
     set: &ObjectSet<'_>,
     found: &mut Vec<RuleViolation>,
 ) {
-    let mut unfilled = Vec::new();
+    let mut without_resources = Vec::new();
     found.retain_mut(|(index, violation)| {
-        let Some((text, chart)) = map
-            .owner(violation.location.source)
-            .and_then(|text| Some((text, text.rendering.chart.as_ref()?)))
-        else {
+        let Some((text, chart)) = chart_at(map, violation) else {
             return true;
         };
         let rule = &linter.rules[*index];
         if violation.location.source != text.source {
-            prefer_editable(text, chart, rule, violation);
+            prefer_editable(text, violation);
             return true;
         }
         let object = violation
@@ -62,76 +50,173 @@ pub(super) fn adjust(
         if !chart.incomplete.is_empty() {
             violation.message = violation.message.replace(helm::UNKNOWN, "…");
         }
-        if let Some(value) = node.filter(|_| *rule.id == *"chart-default-credential") {
-            // The password is what has to change, and it is usually in another file than its key.
-            violation.location.span = value.span();
-        }
-        let has_own_values =
-            chart.is_authors || text.part.starts_at_chart && text.part.unit.owner.is_some();
-        if has_own_values && node.is_some_and(|node| is_left_blank(text, chart, rule, node)) {
-            violation.severity = Some(Severity::Info);
+        if !chart.is_authors || rule.case(CHART_DEFAULT).is_none() {
+            return true;
         }
         let links = text.links(violation.location.span);
-        let offers_resources = || {
-            links
-                .iter()
-                .any(|link| text.file(link.location).contains(".resources"))
-        };
-        if let Some(rank) = RESOURCES.iter().position(|id| **id == *rule.id)
-            && violation.case.as_deref() != Some("priority")
-            && chart.is_authors
-            && offers_resources()
-        {
-            // The key can also be in the values of a subchart.
-            if chart.empty_resources.is_empty() {
-                violation.severity = Some(Severity::Info);
-                return true;
+        let is_default = if rule.file.topic.as_deref() == Some(RESOURCES) {
+            let is_left_open = has_no_resources(set, violation)
+                && links
+                    .iter()
+                    .any(|link| text.file(link.location).contains(".resources"));
+            // Without such a key, it is in the values of a subchart.
+            if is_left_open && !chart.empty_resources.is_empty() {
+                without_resources.push((*index, text, chart));
+                return false;
             }
-            unfilled.push((rank, *index, text, chart));
-            return false;
-        }
-        let is_own = links.iter().any(|link| !text.is_downloaded(link.location));
-        let is_settable =
-            violation.missing.is_some() || links.iter().any(|link| link.role == OriginRole::Value);
-        let is_fine_in_test = chart.is_authors
-            && chart.values_file.is_some()
-            && NOT_FOR_TESTS
-                .iter()
-                .any(|name| [&*rule.id, &*rule.group].contains(name));
-        // The author leaves a value empty that every user must set.
-        let is_left_to_user = chart.is_authors
-            && *rule.group == *"schema"
-            && links.first().is_some_and(|link| {
-                let written = text.written(link.location);
-                link.role == OriginRole::Value && matches!(written, "\"\"" | "''")
-            });
-        let is_incomplete = chart.is_authors
-            && chart.values_file.is_none()
-            && chart.expects_values
-            && *rule.group == *"schema"
-            && (*rule.id == *"schema-violated" && (!is_error(rule, violation) || node.is_none())
-                || rule.id.ends_with("-invalid")
-                    && links
-                        .first()
-                        .is_some_and(|link| link.role == OriginRole::Value));
-        // Every user sets their own hosts.
-        let is_example = chart.is_authors
-            && (*rule.id == *"placeholder-value" && violation.case.as_deref() == Some("word")
-                || *rule.group == *"network" && violation.message.contains("example."));
-        if text.part.is_replaced
-            || is_example
-            || is_incomplete
-            || is_fine_in_test
-            || is_left_to_user
-            || !is_own && (chart.is_authors || !is_settable) && !is_error(rule, violation)
-        {
-            violation.severity = Some(Severity::Info);
+            is_left_open
+        } else {
+            links
+                .first()
+                .is_some_and(|link| link.role == OriginRole::Value)
+        };
+        if is_default && rule.severity_of(violation) > Severity::Info {
+            violation.case = Some(CHART_DEFAULT.into());
         }
         true
     });
-    if let Some((_, rule, text, chart)) = unfilled.into_iter().min_by_key(|(rank, ..)| *rank) {
-        found.push((rule, empty_resources(text, chart)));
+    // The rule that combines the others reports it for the whole chart.
+    let widest = without_resources
+        .into_iter()
+        .max_by_key(|(rule, ..)| (linter.rules[*rule].file.formerly.len(), *rule));
+    found.extend(widest.map(|(rule, text, chart)| (rule, empty_resources(text, chart))));
+}
+
+/// The purpose of the part of a chart that a violation is in, unless that is production. `node` is its field in the output.
+pub(super) fn purpose(
+    map: &SourceMap<'_>,
+    purposes: &Purposes<'_>,
+    rule: &Rule,
+    violation: &Violation,
+    node: Option<Node<'_>>,
+) -> Option<FilePurpose> {
+    let (text, chart) = chart_at(map, violation)?;
+    let at = |purpose, because, location: Location| {
+        let before = text.written(Location {
+            span: Span {
+                start: 0,
+                end: location.span.start,
+            },
+            ..location
+        });
+        let line = memchr::memchr_iter(b'\n', before.as_bytes()).count() as u32 + 1;
+        Some(FilePurpose::new(
+            purpose,
+            because,
+            map.rendered.shown(text.path(location)?),
+            Some(line),
+        ))
+    };
+    let is_output = violation.location.source == text.source;
+    let links = if is_output {
+        text.links(violation.location.span)
+    } else {
+        Vec::new()
+    };
+    let places: Vec<_> = links
+        .iter()
+        .map(|link| link.location)
+        .chain((!is_output).then_some(violation.location))
+        .collect();
+    let first = places.first().copied().unwrap_or_else(|| text.anchor());
+    let is_settable = !is_output
+        || violation.missing.is_some()
+        || links.iter().any(|link| link.role == OriginRole::Value);
+    if places.iter().all(|place| text.is_downloaded(*place))
+        && (chart.is_authors || !is_settable)
+        && was_dependency(text, purposes, first)
+    {
+        at(
+            Purpose::Vendored,
+            "it is in a chart that others maintain",
+            text.dependency_entry(first)
+                .unwrap_or_else(|| text.anchor()),
+        )
+    } else if !is_output {
+        None
+    } else if text.part.is_replaced {
+        at(
+            Purpose::Unused,
+            "a release installs the chart with other values",
+            text.anchor(),
+        )
+    } else if awaits_value(text, chart, rule, violation, node) {
+        at(
+            Purpose::Template,
+            "each user of the chart sets this value",
+            first,
+        )
+    } else {
+        let values = chart.values_file.as_ref().filter(|_| chart.is_authors)?;
+        Some(FilePurpose::new(
+            Purpose::Sample,
+            "only the values of a test cause it",
+            map.rendered.shown(values),
+            None,
+        ))
     }
+}
+
+fn chart_at<'m>(
+    map: &'m SourceMap<'m>,
+    violation: &Violation,
+) -> Option<(&'m MappedText<'m>, &'m ChartInfo)> {
+    let text = map.owner(violation.location.source)?;
+    Some((text, text.rendering.chart.as_ref()?))
+}
+
+/// Whether the chart of others that contains a location was there before the change under review.
+fn was_dependency(text: &MappedText<'_>, purposes: &Purposes<'_>, location: Location) -> bool {
+    let entry = text
+        .dependency_entry(location)
+        .filter(|entry| !text.is_downloaded(*entry));
+    let path = text.path(entry.unwrap_or(location)).unwrap_or_default();
+    let archive = path
+        .find(".tgz/")
+        .map_or(path, |at| &path[..at + ".tgz".len()]);
+    purposes.was_there(archive, entry.map_or("", |entry| text.written(entry)))
+}
+
+/// Whether the container of a violation has neither requests nor limits.
+fn has_no_resources(set: &ObjectSet<'_>, violation: &Violation) -> bool {
+    let workload = violation.object.and_then(|index| set.workload(index));
+    let mut containers = workload
+        .into_iter()
+        .flat_map(|workload| workload.pod.containers());
+    let container =
+        containers.find(|container| Some(&*container.name()) == violation.container.as_deref());
+    container.is_some_and(|container| {
+        !container.node.is_filled("/resources/requests")
+            && !container.node.is_filled("/resources/limits")
+    })
+}
+
+/// Whether the defaults of a chart leave a value empty, or have an example for it, because each user must set it.
+fn awaits_value(
+    text: &MappedText<'_>,
+    chart: &ChartInfo,
+    rule: &Rule,
+    violation: &Violation,
+    node: Option<Node<'_>>,
+) -> bool {
+    let is_about_value = matches!(rule.file.class, Some(Class::Value | Class::Name));
+    let has_own_values =
+        chart.is_authors || text.part.starts_at_chart && text.part.unit.owner.is_some();
+    let default = text
+        .links(violation.location.span)
+        .first()
+        .filter(|link| link.role == OriginRole::Value)
+        .map(|link| text.written(link.location));
+    let is_blank = default
+        .is_some_and(|value| matches!(value, "\"\"" | "''") || placeholder::might_be_marker(value));
+    // RFC 2606 reserves these names for examples.
+    let is_example_host =
+        *rule.group == *"network" && node.is_some_and(|node| node.raw().contains("example."));
+    let is_incomplete = chart.expects_values
+        && chart.values_file.is_none()
+        && (node.is_none() || rule.severity_of(violation) < Severity::Error);
+    is_about_value && has_own_values && node.is_some_and(|node| is_left_blank(text, chart, node))
+        || chart.is_authors && (is_example_host || is_about_value && (is_blank || is_incomplete))
 }
 
 /// The namespaces that the templates of a chart spell out.
@@ -192,21 +277,8 @@ pub(super) fn hardcoded_namespaces(
     found
 }
 
-fn is_error(rule: &Rule, violation: &Violation) -> bool {
-    let of_case = violation
-        .case
-        .as_deref()
-        .and_then(|name| rule.case(name)?.severity);
-    violation.severity.or(of_case).unwrap_or(rule.file.severity) == Severity::Error
-}
-
 /// Moves a problem in a dependency's template to the value or the include that leads there.
-fn prefer_editable(
-    text: &MappedText<'_>,
-    chart: &ChartInfo,
-    rule: &Rule,
-    violation: &mut Violation,
-) {
+fn prefer_editable(text: &MappedText<'_>, violation: &mut Violation) {
     if !text.is_downloaded(violation.location) {
         return;
     }
@@ -217,8 +289,6 @@ fn prefer_editable(
     {
         std::mem::swap(&mut label.location, &mut violation.location);
         "fails here".clone_into(&mut label.message);
-    } else if chart.is_authors && !is_error(rule, violation) {
-        violation.severity = Some(Severity::Info);
     }
 }
 
@@ -252,20 +322,13 @@ fn depends_on_unknown(
     let is_own_value = scalar.is_some_and(|scalar| {
         !scalar.text().is_empty() && !matches!(scalar.key_text().as_deref(), Some("name" | "kind"))
     });
-    let looks_elsewhere = rule.id.ends_with("-not-found")
-        || rule.id.ends_with("-undeclared")
-        || rule.id.contains("selector")
-        || rule.id.starts_with("database-")
+    let looks_elsewhere = matches!(rule.file.class, Some(Class::Reference | Class::Selector))
         || !violation.labels.is_empty();
     compares_objects || is_incomplete(violation.location.span) && (!is_own_value || looks_elsewhere)
 }
 
 /// Whether a field is invalid because a value is empty by default, as in the image `:latest`. A misspelled value does not count.
-fn is_left_blank(text: &MappedText<'_>, chart: &ChartInfo, rule: &Rule, node: Node<'_>) -> bool {
-    let is_about_content = ["-invalid", "-violated", "-null", "-unpinned"]
-        .iter()
-        .any(|end| rule.id.ends_with(end))
-        || ["image-missing", "volume-source-missing"].contains(&&*rule.id);
+fn is_left_blank(text: &MappedText<'_>, chart: &ChartInfo, node: Node<'_>) -> bool {
     let has_hole = |field: &Node<'_>| {
         let value = field.text();
         field.is_null()
@@ -310,7 +373,7 @@ fn is_left_blank(text: &MappedText<'_>, chart: &ChartInfo, rule: &Rule, node: No
     let fields = std::iter::once(node)
         .chain(node.entries_and_nulls())
         .filter(|field| field.kind() == Kind::Scalar);
-    is_about_content && fields.filter(has_hole).any(is_from_value)
+    fields.filter(has_hole).any(is_from_value)
 }
 
 /// Whether an image has `//`, because a value between two slashes of the template is empty.
@@ -344,7 +407,7 @@ fn empty_resources(text: &MappedText<'_>, chart: &ChartInfo) -> Violation {
             message: format!("`{path}` is also empty"),
         });
     Violation {
-        severity: Some(Severity::Info),
+        case: Some(CHART_DEFAULT.into()),
         help: Some("set default requests, or document that users must set them".to_owned()),
         labels: others.collect(),
         ..violation_at(

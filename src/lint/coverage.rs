@@ -7,15 +7,15 @@ use super::object_index::ObjectIndex;
 use super::source_map::SourceMap;
 use super::{Input, Linter, SetResult};
 use crate::finding::{
-    ApiServerAction, Confidence, Entry, Excerpt, Finding, Outcome, Position, ResolvedLocation,
-    Severity,
+    ApiServerAction, Concern, Confidence, Entry, Excerpt, Facts, Finding, Outcome, Position,
+    ResolvedLocation, Severity,
 };
 use crate::manifest::{
     Inventory, ObjectSet, Release, has_kubespray_variables, is_node_configuration, is_template,
     objects,
 };
 use crate::report;
-use crate::rule::Rule;
+
 use crate::source::{Discovery, SourceKind};
 use crate::span::SourceId;
 use crate::yaml::Tree;
@@ -114,7 +114,7 @@ pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> SetResult
     let findings = discovery
         .unlisted
         .iter()
-        .map(|unlisted| unread(linter.rules, &unlisted.path, &unlisted.error));
+        .map(|unlisted| unread(linter, &unlisted.path, &unlisted.error));
     SetResult {
         existing: ObjectIndex::of_scripts(discovery.scripts.clone()),
         findings: findings.collect(),
@@ -180,10 +180,10 @@ fn entry(input: &Input, tree: &Tree, stats: &FileStats, why: &Arc<str>) -> Entry
         }
         Ok(text) => outcome_of(input.kind, stats, text),
     };
-    let reason = match input.purpose.words().filter(|_| outcome == Outcome::Linted) {
-        Some(words) if reason.is_empty() => words.to_owned(),
-        Some(words) => format!("{reason}; {words}"),
-        None => reason,
+    let reason = match &input.purpose {
+        purpose if purpose.is_production() || outcome != Outcome::Linted => reason,
+        purpose if reason.is_empty() => purpose.to_string(),
+        purpose => format!("{reason}; {purpose}"),
     };
     Entry {
         path: input.path.clone(),
@@ -285,7 +285,11 @@ fn remarks(stats: &FileStats) -> String {
 const UNREAD: (&str, &str) = ("yaml-syntax-error", "unreadable");
 
 /// The finding of something that could not be read as text.
-pub(super) fn unread(rules: &[Rule], path: &Arc<str>, error: &crate::source::ReadError) -> Finding {
+pub(super) fn unread(
+    linter: &Linter<'_>,
+    path: &Arc<str>,
+    error: &crate::source::ReadError,
+) -> Finding {
     let first = Position {
         byte: 0,
         line: 1,
@@ -294,10 +298,9 @@ pub(super) fn unread(rules: &[Rule], path: &Arc<str>, error: &crate::source::Rea
         utf8: 1,
     };
     let spot = error.spot.as_deref();
-    let group = rules
-        .iter()
-        .find(|rule| *rule.id == *UNREAD.0)
-        .map(|rule| rule.group.clone());
+    let index = linter.rules.iter().position(|rule| *rule.id == *UNREAD.0);
+    let group = index.map(|index| linter.rules[index].group.clone());
+    let policy = &linter.policies[linter.policy_of(std::path::Path::new(&**path))];
     Finding {
         rule: UNREAD.0.into(),
         case: Some(UNREAD.1.into()),
@@ -324,6 +327,13 @@ pub(super) fn unread(rules: &[Rule], path: &Arc<str>, error: &crate::source::Rea
         only_in: Vec::new(),
         topic: None,
         fix: None,
-        suppressed: None,
+        hidden: None,
+        facts: Facts {
+            concern: Concern::Syntax,
+            is_requested: true,
+            is_enforced: index
+                .is_some_and(|index| policy.enforces(index, linter.rules, Some(UNREAD.1))),
+            ..Facts::default()
+        },
     }
 }

@@ -9,10 +9,10 @@ use super::history::History;
 use super::{Input, Linter};
 use crate::checks;
 use crate::config::{Configuration, Policy, Selection};
-use crate::finding::{Report, ResolvedLocation, Severity};
+use crate::finding::{Confidence, FilePurpose, Report, ResolvedLocation, Severity};
 use crate::manifest::Cluster;
 use crate::rule::{Example, Rule, Target, example, for_each_subject};
-use crate::source::{FilePurpose, SourceKind, syntax_of};
+use crate::source::{SourceKind, syntax_of};
 use crate::span::Span;
 use crate::value::version;
 use crate::yaml::Tree;
@@ -210,7 +210,13 @@ fn found(report: &Report) -> Vec<MarkedRange> {
         let severity = Some(finding.severity).filter(|own| Some(*own) != of_rule);
         let labels = finding.related.iter();
         let labels = labels.map(move |label| marked(&label.place, &label.message, None, true));
-        std::iter::once(marked(&finding.place, &finding.message, severity, false)).chain(labels)
+        let doubt = if finding.confidence == Confidence::Possible {
+            "possible: "
+        } else {
+            ""
+        };
+        let message = format!("{doubt}{}", finding.message);
+        std::iter::once(marked(&finding.place, &message, severity, false)).chain(labels)
     });
     findings.collect()
 }

@@ -1,24 +1,18 @@
 //! Finds the policy and the overrides that apply to each file.
 
 use std::path::Path;
-use std::sync::{Arc, OnceLock};
 
-use super::coverage::gap;
 use super::source_map::SourceMap;
-use super::triage::{Evidence, FileSigns};
+
 use super::{Input, Linter};
 use crate::config::{Policy, ViolationContext};
-use crate::finding::{Entry, Severity, Violation};
-use crate::manifest::{ClusterRole, Object, ObjectSet};
-use crate::render::{BUILD_FAILED, RENDER_FAILED};
-use crate::rule::engine::Engine;
-use crate::rule::{self, Rule, RuleViolation};
-use crate::source::FilePurpose;
-use crate::source::SourceKind;
-use crate::span::{Location, SourceId};
+use crate::finding::Violation;
+use crate::manifest::ObjectSet;
 
-/// Marks input for kustomize or kpt that never reaches a cluster: <https://kubernetes.io/docs/reference/labels-annotations-taints/>.
-const LOCAL_CONFIG: &str = "config.kubernetes.io/local-config";
+use crate::rule::engine::Engine;
+use crate::rule::{Rule, RuleViolation};
+
+use crate::span::{Location, SourceId};
 
 /// Rules that have other parameters in one policy, or in one of its overrides.
 #[derive(Debug)]
@@ -55,10 +49,6 @@ pub(super) struct FilePolicy<'l> {
     pub(super) policy: &'l Policy,
     /// The overrides whose paths match the file.
     overrides: Vec<usize>,
-    purpose: FilePurpose,
-    signs: OnceLock<FileSigns>,
-    /// Its path, if triage has lowered one of its errors.
-    unfinished: OnceLock<Arc<str>>,
 }
 
 /// The policies of all texts of a set.
@@ -68,17 +58,6 @@ pub(super) struct SetPolicies<'l> {
 }
 
 impl<'l> SetPolicies<'l> {
-    /// One entry for each file whose errors triage has lowered, so that the summary names it.
-    pub(super) fn unfinished(&self) -> impl Iterator<Item = Entry> {
-        let paths = self.files.iter().filter_map(|file| file.unfinished.get());
-        paths.map(|path| {
-            gap(
-                path,
-                "some values seem to be filled in later (--show info shows their errors)",
-            )
-        })
-    }
-
     /// The policy of the file in which a location was written.
     pub(super) fn at(&self, location: Location) -> &FilePolicy<'l> {
         &self.files[self.map.resolve(location).source.0 as usize]
@@ -94,10 +73,6 @@ impl FilePolicy<'_> {
     ) -> ViolationContext<'a, 't> {
         ViolationContext {
             overrides: &self.overrides,
-            purpose: match set.cluster.role {
-                Some(ClusterRole::Production) => FilePurpose::default(),
-                _ => self.purpose,
-            },
             object: violation.object.and_then(|index| set.objects.get(index)),
             violation,
         }
@@ -126,80 +101,12 @@ impl Linter<'_> {
                 index,
                 policy,
                 overrides,
-                signs: OnceLock::new(),
-                unfinished: OnceLock::new(),
-                purpose: FilePurpose {
-                    is_vendored: is_bundle(input),
-                    ..input.purpose
-                },
             }
         };
         SetPolicies {
             files: inputs.iter().zip(0..).map(policies).collect(),
             map,
         }
-    }
-
-    /// The final severity of a violation that is located in the file with this path and text.
-    pub(super) fn severity(
-        &self,
-        policies: &SetPolicies<'_>,
-        set: &ObjectSet<'_>,
-        (index, violation, is_suppressed): (usize, &Violation, bool),
-        path: &Arc<str>,
-        text: &str,
-    ) -> Severity {
-        let (own, rule) = (policies.at(violation.location), &self.rules[index]);
-        let mut about = own.about(set, violation);
-
-        let is_local = |object: &Object| {
-            (object.is("", "ConfigMap") || *rule.id == *"schema-not-found")
-                && object.annotation(LOCAL_CONFIG).as_deref() == Some("true")
-        };
-        about.purpose.is_unapplied |=
-            *rule.group == *"schema" && about.object.is_some_and(is_local);
-        let severity = own.policy.severity(index, self.rules, about);
-        // The user chose custom and opt-in rules, so they keep their severity.
-        let is_usual = || {
-            let case = violation.case.as_deref().and_then(|name| rule.case(name));
-            (rule.file.default == rule::Default::On
-                || case.is_some_and(|case| case.default == Some(rule::Default::On)))
-                && rule::embedded::has(&rule.id)
-        };
-        let is_open = !is_suppressed
-            && severity > Severity::Info
-            && set.cluster.role != Some(ClusterRole::Production);
-        let Some(triage) = self.triage.as_ref().filter(|_| is_open && is_usual()) else {
-            return severity;
-        };
-        let evidence = Evidence {
-            triage,
-            rule,
-            violation,
-            set,
-            object: about.object,
-            part: policies
-                .map
-                .owner(violation.location.source)
-                .map(|text| text.part),
-            purpose: about.purpose,
-            rendered: policies.map.rendered,
-            path: triage.relative(path),
-            text,
-            file: own.signs.get_or_init(|| triage.signs(path, text)),
-        };
-        // The policy still keeps a severity that the user has set.
-        about.purpose.is_unapplied |= evidence.is_not_applied();
-        about.purpose.is_vendored |= severity == Severity::Warning && evidence.is_accepted();
-        let lowered = own.policy.severity(index, self.rules, about);
-        // A file that cannot be parsed or built is named anyway.
-        let is_named = ["yaml-syntax-error", BUILD_FAILED, RENDER_FAILED].contains(&&*rule.id);
-        let is_foreign =
-            evidence.part.is_none() && evidence.object.is_none() && evidence.file.is_foreign;
-        if severity == Severity::Error && lowered < severity && !is_named && !is_foreign {
-            own.unfinished.get_or_init(|| path.clone());
-        }
-        lowered
     }
 
     /// Whether the policy of its file enables a violation.
@@ -267,11 +174,4 @@ impl Linter<'_> {
         let holds = |(_, of): &&(usize, Option<usize>)| *of == last;
         of_rule.iter().find(holds).map(|(index, _)| *index)
     }
-}
-
-/// Whether a file that is deployed through a kustomization or GitOps is an installation bundle: a large file that includes CRDs.
-fn is_bundle(input: &Input) -> bool {
-    let is_bundle =
-        |text: &str| text.len() > 30_000 && text.contains("\nkind: CustomResourceDefinition");
-    input.kind == SourceKind::Origin && input.text.as_deref().is_ok_and(is_bundle)
 }

@@ -4,11 +4,14 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 
+use rustc_hash::FxHashSet;
+
 use super::Linter;
 use super::rendered::{Part, Rendered};
 use crate::config::DeclaredCluster;
-use crate::manifest::Cluster;
-use crate::render::{Resource, Root, Start};
+use crate::finding::{FilePurpose, Purpose};
+use crate::manifest::{Cluster, ClusterRole};
+use crate::render::{Resource, Root, Start, ancestors};
 use crate::source::{Directory, Discovery, SourceKind};
 use crate::span::SourceId;
 
@@ -24,8 +27,14 @@ pub(super) struct FileSet {
     pub(super) cluster: Cluster,
     /// Whether the project has kustomizations. A file that none of them lists might then be a patch.
     pub(super) may_hold_patches: bool,
-    /// Whether Flux patches other objects of the project, and does not deploy these. It would probably patch them as well.
+    /// Whether Flux deploys other objects of the project with patches or overlays, but not these. It would probably patch them as well.
     pub(super) may_be_patched: bool,
+    /// Whether Flux or Argo CD deploys other parts of the project, but nothing of this set.
+    pub(super) is_undeployed: bool,
+    /// Whether it is below a directory that Flux or Argo CD fails to build. It then lacks the other objects of that build.
+    pub(super) is_in_failed_build: bool,
+    /// The purpose that the role of its cluster gives to its files.
+    pub(super) purpose: Option<FilePurpose>,
 }
 
 /// Why files are one set.
@@ -136,10 +145,25 @@ impl FileSet {
                 .is_some_and(Resource::patches_kustomizations)
         };
         let has_parent = rendered.parts().any(is_parent);
+        let is_deployed = |part: &Part| part.unit.owner.is_some() && part.is_built();
+        let is_gitops = rendered.parts().any(is_deployed);
+        let failed = rendered
+            .parts()
+            .filter(|part| part.unit.owner.is_some() && part.unit.rendering.error.is_some());
+        let failed = failed.filter_map(|part| part.unit.rendering.directory.as_deref());
+        let failed: FxHashSet<_> = failed
+            .map(|directory| rendered.project.shown(directory))
+            .collect();
         for set in &mut sets {
+            set.is_undeployed = is_gitops
+                && set.grouped_by != GroupedBy::Cluster
+                && !set.parts.iter().any(is_deployed);
+            set.is_in_failed_build = ancestors(&set.name).any(|above| failed.contains(above));
+            set.purpose = purpose_of(linter, &set.cluster);
             set.may_be_patched = match set.grouped_by {
                 GroupedBy::RemoteChange | GroupedBy::Cluster => false,
                 GroupedBy::GitOps => has_parent && !set.parts.iter().any(is_parent),
+                GroupedBy::Kustomization => has_flux_patches || set.is_undeployed,
                 _ => has_flux_patches,
             };
             set.may_hold_patches = has_kustomizations;
@@ -201,6 +225,9 @@ impl FileSet {
             cluster,
             may_hold_patches: false,
             may_be_patched: false,
+            is_undeployed: false,
+            is_in_failed_build: false,
+            purpose: None,
         }
     }
 
@@ -271,12 +298,12 @@ impl FileSet {
         parts: &[Part],
     ) -> Self {
         let id = |path: &Arc<str>| Some(rendered.file(path)?.id);
-        let is_built = |part: &Part| !part.unit.rendering.consumed().is_empty();
+
         let is_gitops = parts
             .iter()
-            .any(|part| part.unit.owner.is_some() && is_built(part));
+            .any(|part| part.unit.owner.is_some() && part.is_built());
         let (grouped_by, sources) = match root.start {
-            Start::Kustomization if parts.iter().any(is_built) => {
+            Start::Kustomization if parts.iter().any(Part::is_built) => {
                 (GroupedBy::Kustomization, Vec::new())
             }
             Start::Kustomization => (
@@ -388,6 +415,20 @@ fn declared_clusters(
         .flatten()
         .map(holders)
         .find(|found| !found.is_empty())
+}
+
+/// The purpose that the role of a declared cluster gives to its files.
+fn purpose_of(linter: &Linter<'_>, cluster: &Cluster) -> Option<FilePurpose> {
+    if cluster.role? != ClusterRole::Development {
+        return Some(FilePurpose::default());
+    }
+    let declared = linter
+        .clusters
+        .iter()
+        .find(|declared| declared.cluster.name == cluster.name)?;
+    let (path, line) = declared.place.clone();
+    let because = format!("cluster `{}` has the role `development`", cluster.name);
+    Some(FilePurpose::new(Purpose::Sample, because, path, Some(line)))
 }
 
 fn mark_taken(sets: &[FileSet], is_free: &mut [bool]) {

@@ -9,20 +9,29 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::coverage::unread;
 use super::directives::{TrackedDirective, Used};
 use super::file_policy::SetPolicies;
+use super::file_set::{FileSet, GroupedBy};
 use super::fixes::{FixResolver, document_at};
 use super::mask::Masks;
-use super::{Input, Linter};
+use super::purpose::Purposes;
+use super::{Input, Linter, chart_view};
 use crate::explain;
 use crate::finding::{
-    ApiServerAction, Edit, Excerpt, Finding, Fix, ObjectName, ProblemKind, Related,
-    ResolvedLocation, Severity, Suppression, SuppressionKind, Violation,
+    ApiServerAction, Class, Delivery, Edit, Excerpt, Facts, FilePurpose, Finding, Fix, ObjectName,
+    Purpose, Related, ResolvedLocation, Severity, Suppression, SuppressionKind, Violation,
 };
 use crate::manifest::{Object, ObjectSet, pointer_to, push_field};
 use crate::rule::{Rule, RuleViolation, embedded};
 use crate::source::{Lines, SourceKind, line_hashes};
 use crate::span::{Location, SourceId};
 use crate::suppress;
-use crate::yaml::{Kind, Tree};
+use crate::value::placeholder;
+use crate::yaml::{Kind, Node, Tree};
+
+/// Marks input for kustomize or kpt that never reaches a cluster: <https://kubernetes.io/docs/reference/labels-annotations-taints/>.
+const LOCAL_CONFIG: &str = "config.kubernetes.io/local-config";
+
+/// Marks a value that a setter of kpt replaces: <https://catalog.kpt.dev/apply-setters/v0.2/>.
+const SETTER: &str = "# kpt-set:";
 
 /// Lines shown above and below the marked one.
 const CONTEXT: usize = 1;
@@ -31,6 +40,13 @@ const CONTEXT: usize = 1;
 pub(super) struct FindingBuilder<'a, 'r> {
     linter: &'a Linter<'r>,
     policies: &'a SetPolicies<'a>,
+    purposes: &'a Purposes<'a>,
+    inputs: &'a [Input],
+    /// How the objects that are not rendered get into a cluster.
+    delivery: Delivery,
+    /// Whether the change under review repairs a build of the set. What that build produces affects all other objects.
+    was_unbuilt: bool,
+    is_unbuilt: bool,
     texts: Vec<Text<'a>>,
     fixes: FixResolver<'a>,
     marks: RefCell<Vec<TrackedDirective>>,
@@ -60,6 +76,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         trees: &'a [Tree],
         [set, written]: [&'a ObjectSet<'a>; 2],
         policies: &'a SetPolicies<'a>,
+        (file_set, purposes): (&FileSet, &'a Purposes<'a>),
     ) -> Self {
         let mut masks = Masks::of([set, written], inputs, policies.map).into_iter();
         let text = |input: &'a Input| {
@@ -100,8 +117,25 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
                 TrackedDirective::in_template(directive)
             }
         };
+        let has_kustomization = inputs
+            .iter()
+            .any(|input| input.kind == SourceKind::Kustomization);
+        let is_unlisted = file_set.grouped_by == GroupedBy::Directory && has_kustomization;
+        let mut builds = file_set
+            .parts
+            .iter()
+            .filter(|part| part.unit.rendering.chart.is_none());
         Self {
             linter,
+            purposes,
+            inputs,
+            delivery: if is_unlisted {
+                Delivery::Unlisted
+            } else {
+                Delivery::Unknown
+            },
+            is_unbuilt: file_set.grouped_by == GroupedBy::Unbuilt || file_set.is_in_failed_build,
+            was_unbuilt: builds.any(|part| part.was_unbuilt),
             directive_index: suppress::DirectiveIndex::new(&marks),
             policies,
             fixes: FixResolver::new(inputs, set, policies.map),
@@ -124,9 +158,19 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         let (rule, map) = (&self.linter.rules[index], self.policies.map);
         let pointer = pointer(set, &violation);
         let is_about_name = pointer.ends_with("/name")
-            && (pointer != "/metadata/name" || rule.id.contains("name-"));
+            && (pointer != "/metadata/name" || rule.file.class == Some(Class::Name));
         let fix = self.fix(&violation);
-        let covered = map.relocate(set, &mut violation, is_about_name);
+        let node = violation
+            .object
+            .zip(violation.node)
+            .and_then(|(index, node)| {
+                let object = &set.objects[index];
+                (object.source == violation.location.source && map.text(object.source).is_some())
+                    .then_some(())?;
+                object.root.at(&pointer_to(object.root, node))
+            });
+        let in_chart = chart_view::purpose(map, self.purposes, rule, &violation, node);
+        let covered = map.relocate(set, &mut violation, is_about_name, rule.file.class);
         if map.is_excluded(violation.location) {
             return None;
         }
@@ -138,10 +182,31 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             place: self.place(label.location),
             message: label.message.clone(),
         });
-        let file = &self.texts[map.shared(violation.location).source.0 as usize];
-        let suppressed = self.suppression(set, index, &violation, &covered);
-        let (linter, found) = (self.linter, (index, &violation, suppressed.is_some()));
-        let severity = linter.severity(self.policies, set, found, &file.path, file.text);
+        let own = self.policies.at(violation.location);
+        let (rules, about) = (self.linter.rules, own.about(set, &violation));
+        let severity = own.policy.severity(index, rules, about);
+        let (purpose, is_unfilled) = self.purpose(rule, object, &violation, &pointer, in_chart);
+        let facts = Facts {
+            purpose,
+            is_unfilled,
+            delivery: if map.is_deployed(violation.location.source) {
+                Delivery::GitOps
+            } else {
+                self.delivery
+            },
+            suppression: self
+                .suppression(set, index, &violation, &covered)
+                .map(Box::new),
+            absent: violation.absent.clone(),
+            has_set_severity: own.policy.sets_severity(index, rules, about),
+            is_enforced: own.policy.enforces(index, rules, violation.case.as_deref()),
+            is_unbuilt: self.is_unbuilt && object.is_some(),
+            was_unbuilt: self.was_unbuilt
+                || map
+                    .owner(violation.location.source)
+                    .is_some_and(|text| text.part.was_unbuilt),
+            ..facts_of(rule)
+        };
         let place = self.masked_place(rule, violation.location);
         let common = |text: Option<&str>| text.map(|text| self.text(text));
         Some(Finding {
@@ -157,9 +222,71 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
                 .and_then(|object| object.template)
                 .map(Arc::from),
             fix,
-            suppressed: suppressed.map(Box::new),
+            facts,
             ..of_rule(self.linter, index, violation, severity, place)
         })
+    }
+
+    /// The purpose that counts for a located violation, and whether its field is still to be filled in.
+    ///
+    /// In a file for production, one value or object can have a purpose of its own.
+    fn purpose(
+        &self,
+        rule: &Rule,
+        object: Option<&Object<'_>>,
+        violation: &Violation,
+        pointer: &str,
+        in_chart: Option<FilePurpose>,
+    ) -> (FilePurpose, bool) {
+        let at = violation.location;
+        let file = &self.texts[self.policies.map.shared(at).source.0 as usize];
+        let here = |purpose, because| {
+            FilePurpose::new(
+                purpose,
+                because,
+                file.path.clone(),
+                Some(file.lines.positions(at.span).0.line),
+            )
+        };
+        let own = &self.inputs[at.source.0 as usize].purpose;
+        let after = file.text.get(at.span.end as usize..).unwrap_or_default();
+        let is_local = |object: &Object<'_>| {
+            object.is("", "ConfigMap") && object.annotation(LOCAL_CONFIG).as_deref() == Some("true")
+        };
+        let special = match in_chart {
+            _ if !own.is_production() => None,
+            Some(purpose) => Some(purpose),
+            None if after.trim_start_matches(' ').starts_with(SETTER) => Some(here(
+                Purpose::Template,
+                "a setter of kpt replaces the value",
+            )),
+            None if object.is_some_and(is_local) => Some(here(
+                Purpose::Unused,
+                "the ConfigMap is marked as `local-config`",
+            )),
+            None => None,
+        };
+        if let Some(purpose) = special {
+            return (purpose, true);
+        }
+        let is_empty = |node: Node<'_>| {
+            node.is_null()
+                || node.kind() != Kind::Scalar && node.is_empty()
+                || node.as_str().is_some_and(|text| text.is_empty())
+        };
+        let lacks_value = matches!(rule.file.class, Some(Class::Value | Class::Name))
+            && (violation.missing.is_some()
+                || object
+                    .and_then(|object| object.root.at(pointer))
+                    .is_some_and(is_empty));
+        let marked = file
+            .text
+            .get(at.span.range())
+            .filter(|_| violation.missing.is_none());
+        (
+            own.clone(),
+            lacks_value || marked.is_some_and(placeholder::might_be_marker),
+        )
     }
 
     /// A custom rule can quote any value. Built-in rules do not quote secrets.
@@ -200,13 +327,9 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             .as_ref()
             .err()
             .filter(|error| error.fault != crate::source::Fault::Encrypted)?;
-        let finding = unread(self.linter.rules, &input.path, error);
-        Some(Finding {
-            severity: input
-                .purpose
-                .severity(finding.severity, ProblemKind::Syntax),
-            ..finding
-        })
+        let mut finding = unread(self.linter, &input.path, error);
+        finding.facts.purpose = input.purpose.clone();
+        Some(finding)
     }
 
     /// The hashes by which GitHub tracks the lines of the findings.
@@ -465,7 +588,18 @@ pub(super) fn of_rule(
         only_in: Vec::new(),
         topic: None,
         fix: None,
-        suppressed: None,
+        hidden: None,
+        facts: facts_of(rule),
+    }
+}
+
+/// The facts that a rule states about all of its findings.
+pub(super) fn facts_of(rule: &Rule) -> Facts {
+    Facts {
+        concern: rule.file.concern(),
+        class: rule.file.class,
+        is_requested: true,
+        ..Facts::default()
     }
 }
 

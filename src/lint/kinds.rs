@@ -9,10 +9,12 @@ use rayon::prelude::*;
 
 use super::Input;
 use super::cache::{ResultCache, definitions};
+use super::file_set::FileSet;
+use super::purpose::Purposes;
 use super::rendered::Rendered;
 use crate::render::Resource;
 use crate::schema::CustomKinds;
-use crate::source::{ProjectFiles, Source, SourceKind};
+use crate::source::{Discovery, ProjectFiles, Source, SourceKind};
 use crate::span::SourceId;
 use crate::value::path;
 use crate::yaml::Tree;
@@ -33,6 +35,8 @@ pub(super) struct DefinitionScan {
 pub(super) struct FileScan {
     text: Option<Arc<str>>,
     kinds: CustomKinds,
+    /// Its path in the project, if it can have CRDs.
+    path: Option<Arc<str>>,
     pub(super) resources: Vec<Resource>,
 }
 
@@ -41,13 +45,14 @@ impl DefinitionScan {
     pub(super) fn of(
         readings: Vec<FileScan>,
         rendered: &Rendered<'_>,
+        purposes: &Purposes<'_>,
         cache: Option<&ResultCache>,
     ) -> Self {
         let mut kinds = CustomKinds::default();
         let mut texts = Vec::with_capacity(readings.len());
         let parts: Vec<_> = rendered
             .parts()
-            .filter(|part| !part.purpose.is_unapplied)
+            .filter(|part| part.purpose.is_applied())
             .collect();
         let outputs = parts
             .par_iter()
@@ -80,7 +85,10 @@ impl DefinitionScan {
         }
         for (reading, id) in readings.into_iter().zip(0..) {
             // A patch might have changed the definition.
-            if rendered.consumed.get(&SourceId(id)) != Some(&true) {
+            let is_built = rendered.consumed.get(&SourceId(id)) == Some(&true);
+            if let Some(path) = reading.path.filter(|_| !is_built)
+                && purposes.of_file(&path, "").is_applied()
+            {
                 kinds.merge(reading.kinds);
             }
             texts.push(Mutex::new(reading.text));
@@ -113,6 +121,10 @@ pub(super) fn reading(
     };
     let mut reading = FileScan::default();
     let text = Arc::<str>::from(text);
+    reading.path = source
+        .project_path
+        .clone()
+        .filter(|_| CustomKinds::may_be_in(&text));
     let key = (&source.project_path, has_local_kinds(source), &text);
     (reading.kinds, reading.resources) = definitions(cache, key, || {
         let (mut kinds, mut resources) = (CustomKinds::default(), Vec::new());
@@ -135,8 +147,17 @@ pub(super) fn reading(
 }
 
 /// Whether the CRDs of a source apply only to its own set, because the cluster might not have them.
-pub(super) fn has_local_kinds(source: &Source) -> bool {
-    source.is_stdin() || source.is_chart_crd || source.purpose.is_unapplied
+fn has_local_kinds(source: &Source) -> bool {
+    source.is_stdin() && source.project_path.is_none() || source.is_chart_crd
+}
+
+/// Whether a set can have CRDs that the other sets do not know.
+pub(super) fn are_local(discovery: &Discovery, file_set: &FileSet, inputs: &[Input]) -> bool {
+    file_set
+        .sources
+        .iter()
+        .any(|&id| has_local_kinds(&discovery[id]))
+        || inputs.iter().any(|input| !input.purpose.is_applied())
 }
 
 /// Adds the CRDs that apply only to one set.

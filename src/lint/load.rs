@@ -4,40 +4,59 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 
-use super::Input;
 use super::file_set::{FileSet, GroupedBy};
-use super::kinds::DefinitionScan;
+use super::{Input, Loaded};
+
 use super::rendered::Rendered;
 use super::source_map::SourceMap;
 use crate::manifest::{
     Object, ObjectSet, ValuesFiles, is_named_cluster_scoped, is_template, name_charts, objects,
 };
-use crate::source::{Discovery, SourceKind};
+use crate::source::SourceKind;
 use crate::span::SourceId;
 use crate::value::contains;
 use crate::yaml::{Document, Tree};
 
 /// The texts of a set.
-pub(super) fn read(
-    discovery: &Discovery,
-    file_set: &FileSet,
-    first: &DefinitionScan,
-    rendered: &Rendered<'_>,
-) -> Vec<Input> {
+pub(super) fn read(project: &Loaded<'_>, file_set: &FileSet) -> Vec<Input> {
     let input = |&id: &SourceId| {
-        let source = &discovery[id];
+        let source = &project.discovery[id];
+        let text = project
+            .scan
+            .take(id)
+            .map_or_else(|| source.read().map(Arc::from), Ok);
+        let purpose = |path: &Arc<str>| {
+            project
+                .purposes
+                .of_file(path, text.as_deref().unwrap_or_default())
+        };
         Input {
             path: source.path.clone(),
             kind: source.kind,
-            purpose: source.purpose,
+            purpose: source
+                .project_path
+                .as_ref()
+                .map(purpose)
+                .unwrap_or_default(),
             syntax: source.syntax(),
-            text: first
-                .take(id)
-                .map_or_else(|| source.read().map(Arc::from), Ok),
+            text,
         }
     };
-    let mut inputs = file_set.sources.iter().map(input).collect();
-    rendered.complete(&file_set.sources, &file_set.parts, &mut inputs);
+    let mut inputs: Vec<_> = file_set.sources.iter().map(input).collect();
+    project.rendered.complete(
+        &file_set.sources,
+        &file_set.parts,
+        project.purposes,
+        &mut inputs,
+    );
+    if let Some(purpose) = &file_set.purpose {
+        for input in inputs
+            .iter_mut()
+            .filter(|input| !project.purposes.is_configured(&input.path))
+        {
+            input.purpose = purpose.clone();
+        }
+    }
     inputs
 }
 
@@ -75,7 +94,8 @@ pub(super) fn object_set<'t>(
     trees: &'t [Tree],
 ) -> ObjectSet<'t> {
     let mut set = ObjectSet::of(file_set.cluster.clone());
-    set.has_gap = inputs.iter().any(|input| input.text.is_err());
+    set.is_undeployed = file_set.is_undeployed;
+    set.has_gap = file_set.is_in_failed_build || inputs.iter().any(|input| input.text.is_err());
     set.is_unbuilt = file_set.grouped_by == GroupedBy::Unbuilt;
     for (index, (input, tree)) in inputs.iter().zip(trees).enumerate() {
         let Ok(text) = &input.text else { continue };
@@ -195,10 +215,8 @@ pub(super) fn describe_renderings<'t>(set: &mut ObjectSet<'t>, map: &SourceMap<'
     for text in &map.texts {
         let (rendering, owner) = (text.rendering, text.part.unit.owner.as_ref());
         set.rendered.push(text.source);
-        set.partial.extend(
-            (rendering.is_partial || owner.is_none() && is_shared_base(&text.part.file))
-                .then_some(text.source),
-        );
+        set.partial
+            .extend(rendering.is_partial.then_some(text.source));
         // Rules know which namespace a release can fill, so a missing chart does not hide what is absent elsewhere.
         let is_release = owner.is_some_and(|owner| {
             &*owner.kind == "HelmRelease" || !rendering.remote_charts.is_empty()
@@ -279,11 +297,4 @@ impl<'t> Templates<'t> {
             .find_map(|comment| self.text.get(comment.range())?.strip_prefix(SOURCE))
             .map(str::trim)
     }
-}
-
-/// Whether a kustomization is one of a collection of bases, such as `apps/base/web`. If nothing includes it, the patches that
-/// complete it are unknown.
-fn is_shared_base(kustomization: &str) -> bool {
-    let mut parents = kustomization.rsplit('/').skip(2);
-    parents.any(|name| matches!(name, "base" | "bases" | "components" | "templates"))
 }

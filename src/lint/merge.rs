@@ -6,8 +6,7 @@ use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::finding::{Edit, Finding, Fix, Severity};
-use crate::render::{BUILD_FAILED, RENDER_FAILED};
+use crate::finding::{Class, Edit, Finding, Fix, Severity};
 
 /// The names of the renderings that use each file.
 pub(super) type Users = FxHashMap<Arc<str>, BTreeSet<Arc<str>>>;
@@ -29,6 +28,7 @@ pub(super) fn merge_rendered(findings: &mut Vec<Finding>, users: &Users) {
     rendered.sort_by_cached_key(|finding| {
         (
             cause(finding),
+            finding.facts.purpose.purpose,
             Reverse((finding.confidence, finding.severity)),
             finding.only_in.clone(),
             finding.object.clone(),
@@ -37,6 +37,7 @@ pub(super) fn merge_rendered(findings: &mut Vec<Finding>, users: &Users) {
     rendered.dedup_by(|later, first| {
         let is_same = cause(later) == cause(first);
         if is_same {
+            absorb(first, later);
             first.only_in.append(&mut later.only_in);
             first.fix = first
                 .fix
@@ -53,7 +54,7 @@ pub(super) fn merge_rendered(findings: &mut Vec<Finding>, users: &Users) {
             .is_some_and(|users| !users.is_disjoint(&names) && !users.is_subset(&names))
         {
             // An entry of a shared component is useful if it matches in any overlay.
-            if finding.object.is_none() && finding.rule.ends_with("-unmatched") {
+            if finding.object.is_none() && finding.facts.class == Some(Class::Selector) {
                 continue;
             }
             finding.only_in = names.into_iter().collect();
@@ -66,6 +67,18 @@ pub(super) fn merge_rendered(findings: &mut Vec<Finding>, users: &Users) {
             };
         }
         findings.push(finding);
+    }
+}
+
+/// Takes over the facts of an equal finding, so that it counts wherever either one does.
+pub(super) fn absorb(first: &mut Finding, later: &Finding) {
+    let (first, later) = (&mut first.facts, &later.facts);
+    first.is_requested |= later.is_requested;
+    first.is_enforced |= later.is_enforced;
+    first.was_unbuilt |= later.was_unbuilt;
+    first.delivery = first.delivery.max(later.delivery);
+    if later.purpose.purpose < first.purpose.purpose {
+        first.purpose = later.purpose.clone();
     }
 }
 
@@ -94,17 +107,16 @@ fn drop_repeated(rendered: &mut Vec<Finding>, written: &[Finding]) {
             )
         })
         .collect();
-    let errors = written
-        .iter()
-        .filter(|finding| finding.severity == Severity::Error && finding.suppressed.is_none());
+    let errors = written.iter().filter(|finding| {
+        finding.severity == Severity::Error && finding.facts.suppression.is_none()
+    });
     let lines: FxHashSet<_> = errors
         .map(|finding| (&*finding.place.path, finding.place.start.line))
         .collect();
     rendered.retain(|finding| {
         let (path, start) = (&*finding.place.path, finding.place.start);
         !(places.contains(&(path, start.byte, &*finding.rule))
-            || [BUILD_FAILED, RENDER_FAILED].contains(&&*finding.rule)
-                && lines.contains(&(path, start.line)))
+            || finding.facts.class == Some(Class::Build) && lines.contains(&(path, start.line)))
     });
 }
 
@@ -130,7 +142,7 @@ fn cause(finding: &Finding) -> impl Ord + use<> {
         place.span(),
         finding.rule.clone(),
         finding.case.clone(),
-        finding.suppressed.is_some(),
+        finding.facts.suppression.is_some(),
         message,
     )
 }

@@ -1,5 +1,7 @@
 //! Checks "not found" findings against the whole project: another set, an operator or a script can create the object.
 
+use std::collections::HashSet;
+
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::finding::{Confidence, Finding, ObjectName, Severity};
@@ -21,6 +23,8 @@ pub(super) struct ObjectIndex {
     /// Whether an ApplicationSet deploys to namespaces that a template decides.
     is_open_everywhere: bool,
     scripts: Scripts,
+    /// The objects that Flux or Argo CD deploys. Only a comparison fills it in.
+    pub(super) deployed: FxHashSet<ObjectName>,
 }
 
 /// The indexed objects, prepared for lookups.
@@ -74,33 +78,67 @@ impl ObjectIndex {
         self.open_namespaces.extend(other.open_namespaces);
         self.is_open_everywhere |= other.is_open_everywhere;
         self.scripts.add(other.scripts);
+        self.deployed.extend(other.deployed);
     }
 
-    /// Drops the findings whose object exists, and sets the confidence of the others.
-    pub(super) fn still_missing(self, mut missing: Vec<(Finding, ObjectName)>) -> Vec<Finding> {
-        if missing.is_empty() {
-            return Vec::new();
-        }
-        let kinds = missing.iter().map(|(_, object)| &*object.kind).collect();
-        let lookup = Lookup::of(&self.objects, &kinds);
-        missing.retain(|(_, object)| lookup.contains(object) == (object.kind == OBJECT_STORE_HOST));
-        let has_tls_in_front = lookup.names.contains(&("", TLS_HOST, None, "*"));
-        missing.retain(|(_, object)| object.kind != TLS_HOST || !has_tls_in_front);
-        for (finding, object) in &mut missing {
-            self.weigh(finding, object, &lookup);
-        }
-        let shown = missing
+    /// Returns those of the objects that exist.
+    pub(super) fn select<'o>(
+        &self,
+        objects: impl Iterator<Item = &'o ObjectName> + Clone,
+    ) -> HashSet<ObjectName> {
+        let lookup = Lookup::of(
+            &self.objects,
+            &objects.clone().map(|object| &*object.kind).collect(),
+        );
+        objects
+            .filter(|object| lookup.contains(object))
+            .cloned()
+            .collect()
+    }
+
+    /// Whether Flux or Argo CD deploys the object.
+    pub(super) fn is_deployed(&self, object: &ObjectName) -> bool {
+        self.deployed.contains(object)
+    }
+
+    /// Drops the findings about a missing object that exists, and sets the confidence of the others.
+    pub(super) fn keep_missing(&self, findings: &mut Vec<Finding>) {
+        let missing = findings
             .iter()
-            .filter(|(finding, _)| finding.confidence > Confidence::Possible);
-        let scripted = self.scripts.created(shown.map(|(_, object)| object));
-        let finish = |(mut finding, object): (Finding, ObjectName)| {
-            if finding.confidence == Confidence::Possible || scripted.contains(&object) {
+            .filter_map(|finding| finding.facts.absent.clone());
+        let missing: Vec<_> = missing.collect();
+        if missing.is_empty() {
+            return;
+        }
+        let lookup = Lookup::of(
+            &self.objects,
+            &missing.iter().map(|object| &*object.kind).collect(),
+        );
+        let has_tls_in_front = lookup.names.contains(&("", TLS_HOST, None, "*"));
+        findings.retain_mut(|finding| {
+            let Some(object) = finding.facts.absent.clone() else {
+                return true;
+            };
+            self.weigh(finding, &object, &lookup);
+            lookup.contains(&object) == (object.kind == OBJECT_STORE_HOST)
+                && (object.kind != TLS_HOST || !has_tls_in_front)
+        });
+        let proven = findings
+            .iter()
+            .filter(|finding| finding.confidence > Confidence::Possible);
+        let scripted = self
+            .scripts
+            .created(proven.filter_map(|finding| finding.facts.absent.as_deref()));
+        for finding in findings {
+            if finding
+                .facts
+                .absent
+                .as_deref()
+                .is_some_and(|object| scripted.contains(object))
+            {
                 finding.confidence = Confidence::Possible;
-                finding.severity = Severity::Info;
             }
-            finding
-        };
-        missing.into_iter().map(finish).collect()
+        }
     }
 
     /// An operator in another set makes a finding doubtful. A near miss in another set makes it likely.

@@ -5,12 +5,14 @@ use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use super::purpose::Purposes;
 use super::{Input, Linter};
+use crate::finding::FilePurpose;
 use crate::render::{
     Candidate, RenderCache, Renderer, Rendering, Repositories, Resource, Root, Settings, Start,
     Unit, ValuesFile,
 };
-use crate::source::{FilePurpose, Project, ProjectFiles, SourceKind, is_kustomization, syntax_of};
+use crate::source::{Project, ProjectFiles, SourceKind, is_kustomization, syntax_of};
 use crate::span::SourceId;
 use crate::yaml::Syntax;
 
@@ -22,12 +24,6 @@ pub(super) struct Rendered<'p> {
     files: FxHashMap<Arc<str>, KnownFile>,
     /// The sources whose objects are checked through renderings, and whether one of those is meant for production.
     pub(super) consumed: FxHashMap<SourceId, bool>,
-    /// The charts that are checked as releases for production.
-    installed: FxHashSet<String>,
-    /// Whether the project has Flux or Argo CD objects, which give values to its charts.
-    pub(super) has_releases: bool,
-    /// Whether Flux or Argo CD deploys at least a third of the YAML files.
-    pub(super) is_gitops: bool,
 }
 
 /// A discovered file.
@@ -36,7 +32,6 @@ pub(super) struct KnownFile {
     /// As reports show it.
     pub(super) path: Arc<str>,
     pub(super) kind: SourceKind,
-    pub(super) purpose: FilePurpose,
 }
 
 /// A rendering as a part of a file set.
@@ -54,6 +49,42 @@ pub(super) struct Part {
     pub(super) is_replaced: bool,
     /// Whether it comes from a chart with its own values, directly or through Applications.
     pub(super) starts_at_chart: bool,
+    /// Whether the change under review repairs it, so that nothing is known about its earlier objects.
+    pub(super) was_unbuilt: bool,
+}
+
+/// Identifies a rendering in two commits: the file that asks for it, and its Flux or Argo CD object or its values file.
+pub(super) type PartKey = (Arc<str>, Option<String>);
+
+impl Part {
+    pub(super) fn key(&self) -> PartKey {
+        let owner = self
+            .unit
+            .owner
+            .as_ref()
+            .map(|owner| format!("{}/{}", owner.kind, owner.name));
+        let values = || self.unit.rendering.chart.as_ref()?.values_file.clone();
+        (
+            self.file.clone(),
+            Some(owner.or_else(values).unwrap_or_default()),
+        )
+    }
+
+    /// The files that it is made from, apart from the one with its Flux or Argo CD object.
+    pub(super) fn files(&self) -> impl Iterator<Item = &Arc<str>> {
+        let owner = self.unit.owner.as_ref().map(|owner| &owner.file);
+        self.unit
+            .rendering
+            .output
+            .files
+            .iter()
+            .filter(move |file| Some(*file) != owner)
+    }
+
+    /// Whether it has neither failed nor stopped at a gap.
+    pub(super) fn is_built(&self) -> bool {
+        !self.unit.rendering.consumed().is_empty()
+    }
 }
 
 impl<'p> Rendered<'p> {
@@ -69,9 +100,6 @@ impl<'p> Rendered<'p> {
             roots: Vec::new(),
             files: FxHashMap::default(),
             consumed: FxHashMap::default(),
-            installed: FxHashSet::default(),
-            has_releases: false,
-            is_gitops: false,
         };
         let mut candidates: Vec<_> = charts
             .iter()
@@ -112,21 +140,11 @@ impl<'p> Rendered<'p> {
         };
         let own_cache = RenderCache::default();
         let renderer = Renderer::new(project, &settings, linter.cache.unwrap_or(&own_cache));
-        for root in renderer.roots(
-            &candidates,
-            Repositories::new(project.remotes(), None),
-            project.requested(),
-        ) {
-            rendered.add(root);
+        for root in renderer.roots(&candidates, Repositories::new(project.remotes(), None)) {
+            rendered.add(root, linter);
         }
         rendered.name_parts();
-        let deployed: FxHashSet<_> = rendered
-            .parts()
-            .filter(|part| part.unit.owner.is_some())
-            .flat_map(|part| part.unit.rendering.consumed())
-            .filter(|path| rendered.files.contains_key(*path))
-            .collect();
-        rendered.is_gitops = deployed.len() * 3 > rendered.files.len();
+
         rendered
     }
 
@@ -149,7 +167,6 @@ impl<'p> Rendered<'p> {
                 id: SourceId(id),
                 path: input.path.clone(),
                 kind,
-                purpose: input.purpose,
             };
             let resources =
                 Resource::may_be_in(text).then(|| Resource::in_file(&input.path, text.to_string()));
@@ -169,20 +186,17 @@ impl<'p> Rendered<'p> {
         )
     }
 
-    fn add(&mut self, mut root: Root) {
+    fn add(&mut self, mut root: Root, linter: &Linter<'_>) {
         let mut parts: Vec<Part> = Vec::new();
         for unit in root.units.drain(..) {
             let rendering = &unit.rendering;
-            self.has_releases |= unit.owner.is_some();
+
             let file = unit
                 .owner
                 .as_ref()
                 .map_or(&root.files[0], |owner| &owner.file);
             let parent = unit.parent.map(|parent| &parts[parent]);
-            let purpose = self
-                .file(&root.files[0])
-                .map(|file| file.purpose)
-                .unwrap_or_default();
+
             // An overlay in the middle has no objects of its own, so its findings are those of what includes it.
             let mut requested = rendering
                 .inputs
@@ -200,38 +214,62 @@ impl<'p> Rendered<'p> {
                     .is_some_and(|directory| self.project.is_requested(directory))
                 || parent.is_some_and(|parent| parent.is_requested)
                 || requested.peek().is_some() && !requested.any(is_manifest);
-            for path in rendering.consumed() {
-                if let Some(id) = self.file(path).map(|file| file.id) {
-                    *self.consumed.entry(id).or_default() |= purpose == FilePurpose::default();
-                }
-            }
-            // Charts without a release come last.
-            let is_replaced = root.start == Start::Chart
-                && unit.owner.is_none()
-                && rendering
-                    .directory
-                    .as_ref()
-                    .is_some_and(|chart| self.installed.contains(chart));
-            if is_requested && purpose == FilePurpose::default() && !rendering.consumed().is_empty()
-            {
-                self.installed.extend(
-                    rendering
-                        .chart
-                        .iter()
-                        .flat_map(|chart| chart.installed.clone()),
-                );
-            }
-            parts.push(Part {
+            let mut part = Part {
                 name: Arc::default(),
                 file: self.shown(file),
-                purpose,
+                purpose: FilePurpose::default(),
                 is_requested,
-                is_replaced,
+                is_replaced: false,
                 starts_at_chart: root.start == Start::Chart,
+                was_unbuilt: false,
                 unit,
+            };
+            part.was_unbuilt = linter.base.as_ref().is_some_and(|base| {
+                let has_output = !part.unit.rendering.output.text.is_empty() && part.is_built();
+                has_output
+                    && (base.unbuilt.contains(&part.key())
+                        || base.unbuilt.contains(&(part.file.clone(), None)))
             });
+            parts.push(part);
         }
         self.roots.push((root, parts));
+    }
+
+    /// Records which files and charts the renderings for production use. Call it when the parts have their purposes.
+    pub(super) fn note_production(&mut self) {
+        let (mut consumed, mut installed) = (FxHashMap::<_, bool>::default(), FxHashSet::default());
+        for part in self.parts().filter(|part| part.is_built()) {
+            let (rendering, is_production) = (&part.unit.rendering, part.purpose.is_production());
+            for file in rendering
+                .consumed()
+                .iter()
+                .filter_map(|path| self.file(path))
+            {
+                *consumed.entry(file.id).or_default() |= is_production;
+            }
+            installed.extend(
+                rendering
+                    .chart
+                    .iter()
+                    .filter(|_| is_production)
+                    .flat_map(|chart| chart.installed.clone()),
+            );
+        }
+        self.consumed = consumed;
+        for part in self.roots.iter_mut().flat_map(|(_, parts)| parts) {
+            let is_installed = part
+                .unit
+                .rendering
+                .directory
+                .as_ref()
+                .is_some_and(|chart| installed.contains(chart));
+            part.is_replaced = part.starts_at_chart && part.unit.owner.is_none() && is_installed;
+        }
+    }
+
+    /// The discovered files with their paths in the project, in no order.
+    pub(super) fn files(&self) -> impl Iterator<Item = (&Arc<str>, &KnownFile)> {
+        self.files.iter()
     }
 
     /// Gives each part the shortest name that no other part has.
@@ -327,49 +365,62 @@ impl<'p> Rendered<'p> {
     }
 
     /// Takes the inputs for the sources of a set, and adds those for its parts.
-    pub(super) fn complete(&self, sources: &[SourceId], parts: &[Part], inputs: &mut Vec<Input>) {
+    pub(super) fn complete(
+        &self,
+        sources: &[SourceId],
+        parts: &[Part],
+        purposes: &Purposes<'_>,
+        inputs: &mut Vec<Input>,
+    ) {
         for (input, &id) in inputs.iter_mut().zip(sources) {
             if input.kind == SourceKind::Manifest && self.is_consumed(id) {
                 input.kind = SourceKind::Consumed;
             }
         }
-        let mut seen = FxHashSet::default();
-        inputs.extend(parts.iter().flat_map(|part| self.inputs(part, &mut seen)));
+        let mut seen = FxHashMap::default();
+        inputs.extend(
+            parts
+                .iter()
+                .flat_map(|part| self.inputs(part, purposes, &mut seen)),
+        );
     }
 
     /// The text of a part, followed by each file that its origins point into.
     ///
     /// Many parts can share one large file, so only its first input in a set has the text.
-    fn inputs(&self, part: &Part, seen: &mut FxHashSet<Arc<str>>) -> Vec<Input> {
+    fn inputs(
+        &self,
+        part: &Part,
+        purposes: &Purposes<'_>,
+        seen: &mut FxHashMap<Arc<str>, FilePurpose>,
+    ) -> Vec<Input> {
         let rendering = &part.unit.rendering;
         let text = Ok(rendering.output.text.as_str().into());
         let output = Input {
             path: part.file.clone(),
             kind: SourceKind::Manifest,
-            purpose: part.purpose,
+            purpose: part.purpose.clone(),
             syntax: Syntax::Yaml,
             text,
         };
         let origins = rendering.output.files.iter().map(|path| {
             let file = self.file(path);
-            // A base keeps its own purpose, even if only samples use it.
-            let own = file.filter(|file| {
-                file.purpose != FilePurpose::default() || self.consumed.get(&file.id) != Some(&true)
+            let mut text = Arc::default();
+            let own = seen.entry(path.clone()).or_insert_with(|| {
+                text = self.text(rendering, path).into();
+                purposes.of_file(path, &text)
             });
-            let mut purpose = own.map_or(part.purpose, |file| file.purpose);
-            // An older release that Flux or Argo CD deploys is the one that runs.
-            purpose.is_superseded &= part.unit.owner.is_none();
+            // What only a sample finds in a base for production is not for production. A base that only samples use keeps its purpose.
+            let is_shared = own.is_production()
+                && file.is_none_or(|file| self.consumed.get(&file.id) == Some(&true));
+            let purpose = if is_shared { &part.purpose } else { &*own }.clone();
             Input {
                 path: file
                     .map_or_else(|| self.project.shown(path).into(), |file| file.path.clone()),
                 kind: SourceKind::Origin,
                 purpose,
                 syntax: syntax_of(path),
-                text: Ok(if seen.insert(path.clone()) {
-                    self.text(rendering, path).into()
-                } else {
-                    Arc::default()
-                }),
+                text: Ok(text),
             }
         });
         [output].into_iter().chain(origins).collect()

@@ -3,19 +3,18 @@
 use rustc_hash::FxHashSet;
 
 use super::directives::{self, Used};
-use super::leftovers::Leftovers;
+
 use super::object_index::ObjectIndex;
-use super::{Linter, SetResult, accepted, finding_builder, merge};
-use crate::finding::{Coverage, Entry, Finding, ObjectName, Report};
+use super::{Linter, SetResult, finding_builder, merge, unused_ignores};
+use crate::finding::{Coverage, Entry, Report};
 
 /// The results of the sets so far.
 #[derive(Debug, Default)]
 pub(super) struct ReportBuilder {
     report: Report,
-    /// Findings about a missing object. They are dropped if another set has that object.
-    missing: Vec<(Finding, ObjectName)>,
+
     existing: ObjectIndex,
-    leftovers: Leftovers,
+
     entries: Vec<Entry>,
     used: FxHashSet<Used>,
     users: merge::Users,
@@ -30,9 +29,9 @@ impl ReportBuilder {
         for (file, hashes) in outcome.line_hashes {
             report.line_hashes.entry(file).or_default().extend(hashes);
         }
-        self.missing.extend(outcome.missing);
+
         self.existing.add(outcome.existing);
-        self.leftovers.add(outcome.leftovers);
+
         self.entries.extend(outcome.entries);
         self.used.extend(outcome.used);
         for (file, name) in outcome.users {
@@ -42,7 +41,10 @@ impl ReportBuilder {
 
     /// Whether any finding depends on the objects of other sets.
     pub(super) fn is_anything_missing(&self) -> bool {
-        !self.missing.is_empty()
+        self.report
+            .findings
+            .iter()
+            .any(|finding| finding.facts.absent.is_some())
     }
 
     /// Adds the objects of a set that was not requested.
@@ -50,21 +52,26 @@ impl ReportBuilder {
         self.existing.add(existing);
     }
 
-    /// Sorts by path, location and rule, so that the output never depends on threads.
-    pub(super) fn report(self, linter: &Linter<'_>) -> Report {
+    /// Keeps one finding for each cause, sorted so that the output never depends on threads. Also returns the objects of all sets.
+    pub(super) fn merge(self, linter: &Linter<'_>) -> (Report, ObjectIndex) {
         let (mut report, mut entries) = (self.report, self.entries);
         report.changes = linter.history.take_changes();
         report.rules = linter.rules_that_ran();
         let findings = &mut report.findings;
-        findings.extend(self.existing.still_missing(self.missing));
-        self.leftovers.demote(findings, &mut entries);
-        findings.extend(accepted::findings(linter));
+        self.existing.keep_missing(findings);
+        findings.extend(unused_ignores::findings(linter));
         merge::merge_rendered(findings, &self.users);
         findings.sort_by(|left, right| {
             finding_builder::order(left).cmp(&finding_builder::order(right))
         });
         // Two sets can contain the same file.
-        findings.dedup_by(|later, first| finding_builder::is_same(first, later));
+        findings.dedup_by(|later, first| {
+            let is_same = finding_builder::is_same(first, later);
+            if is_same {
+                merge::absorb(first, later);
+            }
+            is_same
+        });
         findings.retain(|finding| !directives::is_used_elsewhere(finding, &self.used));
         entries.sort_by(|left: &Entry, right| order(left).cmp(&order(right)));
         entries.dedup_by(|later, first| is_same_input(first, later));
@@ -72,7 +79,7 @@ impl ReportBuilder {
         report
             .sets
             .sort_by(|left, right| (&left.set, &left.inputs).cmp(&(&right.set, &right.inputs)));
-        report
+        (report, self.existing)
     }
 }
 

@@ -1,4 +1,4 @@
-//! Limits the report to the paths on the command line. Rules still see all files of a set.
+//! Selects the findings for the paths on the command line. The paths never change a finding.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -7,7 +7,7 @@ use rustc_hash::FxHashSet;
 use super::SetResult;
 use super::file_set::FileSet;
 use super::rendered::Rendered;
-use crate::finding::Finding;
+use crate::finding::{Finding, Report};
 use crate::source::Discovery;
 use crate::span::SourceId;
 
@@ -25,7 +25,9 @@ impl<'d> RequestedPaths<'d> {
     pub(super) fn of(discovery: &'d Discovery, rendered: &'d Rendered<'d>) -> Self {
         let sources = discovery.sources.iter();
         let requested = sources.clone().filter(|source| source.is_requested);
-        let is_all = sources.clone().all(|source| source.is_requested);
+        let is_all = discovery.project.is_requested("")
+            && sources.clone().all(|source| source.is_requested)
+            || discovery.project.is_empty();
         Self {
             discovery,
             rendered,
@@ -43,6 +45,52 @@ impl<'d> RequestedPaths<'d> {
             || !self.rendered.requested_files(&set.parts).is_empty()
     }
 
+    /// Splits the sets into those that must be checked and the others.
+    ///
+    /// A finding in a file depends on every set that uses the file: its message names the overlays that have it.
+    pub(super) fn partition<'s>(
+        &self,
+        sets: &'s [FileSet],
+        needs_all: bool,
+    ) -> (Vec<&'s FileSet>, Vec<&'s FileSet>) {
+        if needs_all || self.paths.is_none() {
+            return (sets.iter().collect(), Vec::new());
+        }
+        let requested = sets.iter().filter(|set| self.includes(set));
+        let files: FxHashSet<_> = requested.flat_map(|set| self.files_of(set)).collect();
+        sets.iter().partition(|set| {
+            self.includes(set) || self.files_of(set).any(|file| files.contains(file))
+        })
+    }
+
+    /// Drops the findings that [`Self::mark`] has not marked, and the changes of other sets.
+    pub(super) fn select(&self, report: &mut Report, sets: &[FileSet]) {
+        report.findings.retain(|finding| finding.facts.is_requested);
+        if let Some(changes) = report.changes.as_mut().filter(|_| self.paths.is_some()) {
+            let (requested, others): (Vec<_>, Vec<_>) =
+                sets.iter().partition(|set| self.includes(set));
+            let mut others: FxHashSet<_> = others.iter().map(|set| &set.name).collect();
+            for set in requested {
+                others.remove(&set.name);
+            }
+            changes.sets.retain(|name, _| !others.contains(name));
+        }
+    }
+
+    /// The paths in the project of the files that a set uses.
+    fn files_of<'s>(&'s self, set: &'s FileSet) -> impl Iterator<Item = &'s str> {
+        let own = set
+            .sources
+            .iter()
+            .filter_map(|&id| self.discovery[id].project_path.as_ref());
+        own.chain(
+            set.parts
+                .iter()
+                .flat_map(|part| &part.unit.rendering.output.files),
+        )
+        .map(|path| &**path)
+    }
+
     /// Counts the requested sources of a set that no earlier call has counted.
     pub(super) fn count_new(&self, set: &FileSet) -> usize {
         let requested = set
@@ -53,8 +101,8 @@ impl<'d> RequestedPaths<'d> {
         requested.filter(is_new).count()
     }
 
-    /// Keeps the findings that point at a requested file, and those of requested renderings.
-    pub(super) fn filter(&self, set: &FileSet, mut result: SetResult) -> SetResult {
+    /// Marks the findings that point at a requested file, and those of requested renderings. Drops the coverage of other files.
+    pub(super) fn mark(&self, set: &FileSet, mut result: SetResult) -> SetResult {
         let Some(paths) = &self.paths else {
             return result;
         };
@@ -70,11 +118,10 @@ impl<'d> RequestedPaths<'d> {
             places.any(|place| paths.contains(&*place.path) || files.contains(&place.path))
                 || finding.only_in.iter().any(|name| names.contains(name))
         };
-        result.findings.retain(is_wanted);
-        result.missing.retain(|(finding, _)| is_wanted(finding));
-        result
-            .users
-            .retain(|(path, name)| files.contains(path) || names.contains(name));
+        for finding in &mut result.findings {
+            finding.facts.is_requested = is_wanted(finding);
+        }
+        result.together = result.together.filter(|_| self.includes(set));
         files.extend(
             parts
                 .flat_map(|part| &part.unit.rendering.output.files)

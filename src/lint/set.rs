@@ -9,38 +9,25 @@ use rustc_hash::FxHashMap;
 use super::file_policy::SetPolicies;
 use super::file_set::{DuplicateObject, FileSet, GroupedBy};
 use super::finding_builder::FindingBuilder;
-use super::leftovers::Leftovers;
+
 use super::load::{as_written, describe_renderings, object_set, values_files};
 use super::object_index::ObjectIndex;
+use super::purpose::Purposes;
 use super::rendered::Rendered;
 use super::source_map::SourceMap;
+use super::unbuilt::PendingChanges;
 use super::{
     Input, Linter, PlaceOf, SetResult, chart_view, coverage, diagnostics, directives, history,
 };
-use crate::finding::{Confidence, Entry, FileSetInfo, Outcome, Violation};
+use crate::finding::{Class, Concern, Confidence, Entry, FileSetInfo, Outcome, Violation};
 use crate::manifest::change::Deployer;
 use crate::manifest::{ChartValues, ComponentViews, ObjectSet};
 use crate::rule::engine::Engine;
-use crate::rule::{Rule, RuleViolation};
+use crate::rule::{Reads, Rule, RuleViolation};
 use crate::schema::CustomKinds;
 use crate::source::SourceKind;
 use crate::span::{Location, SourceId};
 use crate::yaml::Tree;
-
-/// The rules that also check the files of a base as they are written: a build sorts keys, and a patch can hide a credential.
-pub(super) const AS_WRITTEN: [&str; 2] = [KEY_ORDER, "credential-literal"];
-const KEY_ORDER: &str = "key-unsorted";
-
-/// The rules that report two objects for claiming the same thing.
-const COLLISIONS: [&str; 7] = [
-    "certificate-secret-shared",
-    "default-storage-class-ambiguous",
-    "exposed-address-collision",
-    "hpa-target-shared",
-    "ingress-route-conflict",
-    "pdb-overlapping",
-    "selector-overlapping",
-];
 
 /// Passes a set to a [`super::Observer`].
 pub(super) type Show<'s> = dyn FnMut(&ObjectSet<'_>, &str, &PlaceOf<'_>) + 's;
@@ -52,11 +39,18 @@ pub(super) fn lint(
     inputs: &[Input],
     trees: &[Tree],
     custom: Arc<CustomKinds>,
-    rendered: &Rendered<'_>,
+    (rendered, purposes): (&Rendered<'_>, &Purposes<'_>),
     show: &mut Show<'_>,
 ) -> SetResult {
     if file_set.grouped_by == GroupedBy::RemoteChange {
-        return lint_remote_change(linter, file_set, inputs, trees, custom, rendered);
+        return lint_remote_change(
+            linter,
+            file_set,
+            inputs,
+            trees,
+            custom,
+            (rendered, purposes),
+        );
     }
     // They outlive the set, which borrows them.
     let (values, views) = (OnceCell::new(), OnceCell::new());
@@ -71,7 +65,14 @@ pub(super) fn lint(
     set.component_views = Some(views.get_or_init(|| ComponentViews::of(&set)));
     let policies = linter.policies_of(inputs, &map);
     let written = as_written(inputs, trees, &[SourceKind::Origin, SourceKind::Consumed]);
-    let builder = FindingBuilder::new(linter, inputs, trees, [&set, &written], &policies);
+    let builder = FindingBuilder::new(
+        linter,
+        inputs,
+        trees,
+        [&set, &written],
+        &policies,
+        (file_set, purposes),
+    );
     let duplicate = (file_set.grouped_by == GroupedBy::Directory)
         .then(|| duplicate_object(&set, inputs))
         .flatten();
@@ -103,9 +104,10 @@ pub(super) fn lint(
             &mut outcome,
         );
     }
-    let is_uncertain = has_unapplied_changes(file_set, inputs);
+    let is_unbuilt = file_set.grouped_by == GroupedBy::Unbuilt && !file_set.parts.is_empty();
+    let pending = PendingChanges::of(if is_unbuilt { inputs } else { &[] }, rendered.project);
     let mut check_all = |set: &ObjectSet<'_>| {
-        let found = violations(linter, set, &policies, is_uncertain);
+        let found = violations(linter, set, &policies, &pending);
         add_findings(&builder, set, found, &mut outcome);
         not_evaluated.extend(set.not_evaluated());
         show(set, &name, &|location| builder.place(location));
@@ -127,17 +129,23 @@ pub(super) fn lint(
     outcome.findings.extend(of_directives);
     // They stay until all sets are done.
     outcome.findings.shrink_to_fit();
-    outcome.missing.shrink_to_fit();
+
     if linter.hashes_lines {
-        let missing = outcome.missing.iter().map(|(finding, _)| finding);
-        outcome.line_hashes = builder.line_hashes(outcome.findings.iter().chain(missing));
+        outcome.line_hashes = builder.line_hashes(outcome.findings.iter());
     }
     outcome.used = builder.used();
-    outcome.leftovers = Leftovers::of(file_set, inputs, &set);
+
     outcome.existing = ObjectIndex::of(&set);
+    if linter.history.is_enabled() {
+        let deployed = set
+            .objects
+            .iter()
+            .filter(|object| map.is_deployed(object.source));
+        outcome.existing.deployed = deployed.map(|object| object.full_name()).collect();
+    }
     outcome.entries = coverage::of_set(inputs, trees, &set, &not_evaluated, &name, &map);
     outcome.entries.extend(diagnostics::gaps(&map, inputs));
-    outcome.entries.extend(policies.unfinished());
+
     for part in &file_set.parts {
         let files = part.unit.rendering.consumed().iter();
         outcome
@@ -155,7 +163,7 @@ fn lint_remote_change(
     inputs: &[Input],
     trees: &[Tree],
     custom: Arc<CustomKinds>,
-    rendered: &Rendered<'_>,
+    (rendered, purposes): (&Rendered<'_>, &Purposes<'_>),
 ) -> SetResult {
     let map = SourceMap::new(rendered, &file_set.parts, inputs, file_set.sources.len());
     let is_remote = |source| {
@@ -169,7 +177,14 @@ fn lint_remote_change(
     describe_renderings(&mut set, &map);
     let policies = linter.policies_of(inputs, &map);
     let written = as_written(inputs, trees, &[SourceKind::Origin, SourceKind::Consumed]);
-    let builder = FindingBuilder::new(linter, inputs, trees, [&set, &written], &policies);
+    let builder = FindingBuilder::new(
+        linter,
+        inputs,
+        trees,
+        [&set, &written],
+        &policies,
+        (file_set, purposes),
+    );
     linter
         .history
         .visit(file_set, inputs, &set, &[], &|location| {
@@ -191,31 +206,47 @@ fn lint_remote_change(
     outcome
 }
 
-/// Runs the rules, and drops or lowers what does not apply to rendered or unbuilt objects.
+/// Runs the rules, and drops what does not apply to rendered or unbuilt objects.
 fn violations(
     linter: &Linter<'_>,
     set: &ObjectSet<'_>,
     policies: &SetPolicies<'_>,
-    is_uncertain: bool,
+    pending: &PendingChanges,
 ) -> Vec<RuleViolation> {
     let map = policies.map;
     let mut found = linter.violations(set, policies);
     found.retain(|(rule, found)| {
-        *linter.rules[*rule].id != *KEY_ORDER || map.owner(found.location.source).is_none()
+        linter.rules[*rule].file.reads != Some(Reads::Written)
+            || map.owner(found.location.source).is_none()
     });
     found.retain(|(rule, found)| {
-        !COLLISIONS.contains(&&*linter.rules[*rule].id) || !collides_with_itself(set, found)
+        linter.rules[*rule].file.class != Some(Class::Conflict) || !collides_with_itself(set, found)
     });
     if !linter.selects_all() {
-        found = without_general(linter.rules, found);
+        let is_enforced = |(rule, found): &RuleViolation| {
+            policies
+                .at(found.location)
+                .policy
+                .enforces(*rule, linter.rules, found.case.as_deref())
+        };
+        found = without_general(linter.rules, found, &is_enforced);
     }
-    if is_uncertain {
-        let of_objects = found.iter_mut().filter(|(rule, found)| {
-            found.object.is_some() && *linter.rules[*rule].group != *"secrets"
-        });
-        of_objects.for_each(|(_, found)| found.confidence = Confidence::Possible);
+    for (rule, violation) in &mut found {
+        let (concern, object) = (
+            linter.rules[*rule].file.concern(),
+            violation.object.map(|index| &set.objects[index]),
+        );
+        if concern != Concern::Disclosure
+            && object.is_some_and(|object| pending.might_resolve(object, violation, concern))
+        {
+            violation.confidence = Confidence::Possible;
+        }
     }
-    chart_view::adjust(linter, map, set, &mut found);
+    if !map.texts.is_empty() {
+        chart_view::adjust(linter, map, set, &mut found);
+        // It can have changed the case.
+        found.retain(|(rule, found)| linter.enables(policies, set, *rule, found));
+    }
     found
 }
 
@@ -239,16 +270,11 @@ fn add_findings(
     found: Vec<RuleViolation>,
     outcome: &mut SetResult,
 ) {
-    for mut found in found {
-        let absent = found.1.absent.take();
-        let Some(finding) = builder.finding(set, found) else {
-            continue;
-        };
-        match absent {
-            Some(object) => outcome.missing.push((finding, (*object).clone())),
-            None => outcome.findings.push(finding),
-        }
-    }
+    outcome.findings.extend(
+        found
+            .into_iter()
+            .filter_map(|found| builder.finding(set, found)),
+    );
 }
 
 /// Indexes the objects of a set that was not requested.
@@ -283,6 +309,7 @@ fn split<'t>(set: &ObjectSet<'t>) -> Vec<ObjectSet<'t>> {
     let part = || {
         let mut part = ObjectSet::of(set.cluster.clone());
         part.custom = set.custom.clone();
+        part.is_undeployed = set.is_undeployed;
         part.component_views = set.component_views;
         part
     };
@@ -303,29 +330,14 @@ fn split<'t>(set: &ObjectSet<'t>) -> Vec<ObjectSet<'t>> {
     parts.into_values().collect()
 }
 
-/// Whether the set is a failed build that would have changed its files. Their findings are then uncertain.
-fn has_unapplied_changes(file_set: &FileSet, inputs: &[Input]) -> bool {
-    let kustomizations = inputs
-        .iter()
-        .filter(|input| input.kind == SourceKind::Kustomization);
-    let mut lines =
-        kustomizations.flat_map(|input| input.text.as_deref().unwrap_or_default().lines());
-    let is_change = |line: &str| {
-        [
-            "patches",
-            "images",
-            "replicas",
-            "replacements",
-            "transformers",
-        ]
-        .iter()
-        .any(|field| line.starts_with(field))
-    };
-    file_set.grouped_by == GroupedBy::Unbuilt && !file_set.parts.is_empty() && lines.any(is_change)
-}
-
 /// Drops the finding of a general rule if a specific rule reports the same location.
-fn without_general(rules: &[Rule], found: Vec<RuleViolation>) -> Vec<RuleViolation> {
+///
+/// Only an enforced rule replaces an enforced one, because the finding of any other can be suppressed.
+fn without_general(
+    rules: &[Rule],
+    found: Vec<RuleViolation>,
+    is_enforced: &dyn Fn(&RuleViolation) -> bool,
+) -> Vec<RuleViolation> {
     let yields = |general: &RuleViolation, specific: &RuleViolation| {
         let (general_rule, specific_rule) = (&rules[general.0], &rules[specific.0]);
         let named = specific_rule
@@ -338,7 +350,7 @@ fn without_general(rules: &[Rule], found: Vec<RuleViolation>) -> Vec<RuleViolati
                 .yields_to
                 .iter()
                 .any(|id| **id == *specific_rule.id);
-        named && general.1.location == specific.1.location
+        named && (!is_enforced(general) || is_enforced(specific))
     };
     let has_pairs = found.iter().any(|(rule, _)| {
         !rules[*rule].file.silences.is_empty() || !rules[*rule].file.yields_to.is_empty()

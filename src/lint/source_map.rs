@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 
 use super::Input;
 use super::rendered::{Part, Rendered};
-use crate::finding::{Label, Violation};
+use crate::finding::{Class, Label, Violation};
 use crate::manifest::ObjectSet;
 use crate::render::Rendering;
 use crate::span::{Location, OriginId, OriginRole, SourceId, Span, narrow};
@@ -76,6 +76,12 @@ impl<'a> SourceMap<'a> {
         self.owner(source).filter(|text| text.source == source)
     }
 
+    /// Whether Flux or Argo CD deploys the rendering that an input belongs to.
+    pub(super) fn is_deployed(&self, source: SourceId) -> bool {
+        self.owner(source)
+            .is_some_and(|text| text.part.unit.owner.is_some())
+    }
+
     /// The same location in the input that has the text of its file. Several renderings share that input.
     pub(super) fn shared(&self, location: Location) -> Location {
         self.owner(location.source)
@@ -138,6 +144,7 @@ impl<'a> SourceMap<'a> {
         set: &ObjectSet<'_>,
         violation: &mut Violation,
         is_about_name: bool,
+        class: Option<Class>,
     ) -> Vec<Location> {
         let mut covered = vec![violation.location];
         let Some(text) = self.owner(violation.location.source) else {
@@ -197,7 +204,7 @@ impl<'a> SourceMap<'a> {
             .retyped
             .iter()
             .any(|at| text.locate(*at) == violation.location)
-            && violation.message.contains("string")
+            && class == Some(Class::Value)
         {
             violation.help = Some(
                 "Flux drops these quotes; put them into the variable instead: `PORT: '\"8080\"'`"
@@ -255,7 +262,8 @@ impl MappedText<'_> {
             .unwrap_or_default()
     }
 
-    fn path(&self, location: Location) -> Option<&str> {
+    /// The path in the project of the file that contains a location.
+    pub(super) fn path(&self, location: Location) -> Option<&str> {
         Some(
             self.rendering
                 .output
@@ -280,7 +288,7 @@ impl MappedText<'_> {
     }
 
     /// The entry in `Chart.yaml` of the dependency that contains a location.
-    fn dependency_entry(&self, location: Location) -> Option<Location> {
+    pub(super) fn dependency_entry(&self, location: Location) -> Option<Location> {
         let (path, chart) = (self.path(location)?, self.rendering.chart.as_ref()?);
         chart
             .vendored

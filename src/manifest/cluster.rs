@@ -43,6 +43,8 @@ pub enum ClusterRole {
     Production,
     /// It is used to test changes.
     Staging,
+    /// Developers try things out in it. Its files are samples.
+    Development,
     /// It runs the tools that build and restore other clusters.
     Tools,
     /// It monitors other clusters.

@@ -25,6 +25,8 @@ pub struct ObjectSet<'t> {
     pub cluster: Cluster,
     /// Whether the objects are those of a kustomization that could not be built.
     pub is_unbuilt: bool,
+    /// Whether Flux or Argo CD deploys other parts of the project, but nothing of this set.
+    pub is_undeployed: bool,
     /// The sources that are patches.
     pub patches: Vec<SourceId>,
     /// The texts that were rendered. Sorted.
@@ -71,14 +73,14 @@ impl<'t> ObjectSet<'t> {
         roots.filter(|(_, root)| root.get("kind").is_none())
     }
 
-    /// Returns whether a step that was not built modifies the object at `index` or adds to it.
+    /// Returns whether the cluster, or a step that was not built, modifies the object at `index` or adds to it.
     #[must_use]
     pub fn is_changed(&self, index: usize) -> bool {
         self.is_unbuilt
             || self
                 .objects
                 .get(index)
-                .is_some_and(|object| self.partial.contains(&object.source))
+                .is_some_and(|object| self.partial.contains(&object.source) || is_merged(object))
     }
 
     /// Whether an object comes from a kustomization or a release, built or not.
@@ -295,4 +297,11 @@ impl<'t> ObjectSet<'t> {
     pub fn defines(&self, object: &Object<'t>) -> bool {
         self.crds(object).defines(&object.api_version, &object.kind)
     }
+}
+
+/// Whether Flux merges the object into one that exists: <https://fluxcd.io/flux/components/kustomize/kustomizations/#kustomizetoolkitfluxcdiossa>.
+fn is_merged(object: &Object<'_>) -> bool {
+    object
+        .annotation("kustomize.toolkit.fluxcd.io/ssa")
+        .is_some_and(|mode| mode.eq_ignore_ascii_case("merge"))
 }

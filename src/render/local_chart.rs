@@ -35,12 +35,12 @@ struct Variant<'v> {
 }
 
 impl Renderer<'_> {
-    /// One root for each rendering of each requested chart. `deployed` are the charts that releases use.
+    /// One root for each rendering of each chart. `deployed` are the charts that releases use.
     pub(super) fn chart_roots(
         &self,
         candidates: &[Candidate],
         repositories: &Repositories,
-        requested: &BTreeSet<String>,
+
         deployed: &BTreeSet<&str>,
     ) -> Vec<Root> {
         let charts: Vec<_> = candidates
@@ -48,33 +48,15 @@ impl Renderer<'_> {
             .filter(|one| one.start == Some(Start::Chart))
             .map(|one| one.path.clone())
             .collect();
-        let is_requested = |chart: &str| {
-            requested.iter().any(|path| {
-                paths::relative(path, chart)
-                    .or(paths::relative(chart, path))
-                    .is_some()
-            })
-        };
         let is_gitops = candidates
             .iter()
             .flat_map(|file| &file.resources)
             .any(Resource::deploys);
-        let is_any_requested = charts.iter().any(|chart| is_requested(chart));
+
         let roots = charts.par_iter().flat_map_iter(|chart| {
             let file: Arc<str> = paths::below(chart, "Chart.yaml").into();
-            let might_use_requested = || {
-                is_any_requested
-                    && self
-                        .files
-                        .read(&file)
-                        .is_ok_and(|bytes| memchr::memmem::find(&bytes, b"file://").is_some())
-            };
             let is_deployed = deployed.contains(&**chart);
-            let renderings = if is_requested(chart) || might_use_requested() {
-                self.local_chart(chart, &charts, is_deployed, is_gitops)
-            } else {
-                Vec::new()
-            };
+            let renderings = self.local_chart(chart, &charts, is_deployed, is_gitops);
             renderings
                 .into_iter()
                 .enumerate()

@@ -40,7 +40,7 @@ pub struct Root {
     pub files: Vec<Arc<str>>,
     /// The files that a kustomization lists, directly or through others. They are checked as written if it is not built.
     pub listed: BTreeSet<Arc<str>>,
-    /// The renderings. There are none for a component, and for a kustomization that has nothing to do with the requested files.
+    /// The renderings. There are none for a component.
     pub units: Vec<Unit>,
 }
 
@@ -68,18 +68,13 @@ struct Seed {
 }
 
 impl Renderer<'_> {
-    /// Renders everything that the files deploy. `candidates` are sorted by path; `requested` are the paths that the user named.
-    pub fn roots(
-        &self,
-        candidates: &[Candidate],
-        mut repositories: Repositories,
-        requested: BTreeSet<String>,
-    ) -> Vec<Root> {
+    /// Renders everything that the files deploy. `candidates` are sorted by path.
+    pub fn roots(&self, candidates: &[Candidate], mut repositories: Repositories) -> Vec<Root> {
         repositories.learn_written(
             candidates.iter().flat_map(|file| &file.resources),
             self.files,
         );
-        let seeds = self.seeds(candidates, &requested);
+        let seeds = self.seeds(candidates);
         let mut deployers: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
         let mut has_targets = vec![false; seeds.len()];
         for (index, seed) in seeds.iter().enumerate() {
@@ -139,7 +134,7 @@ impl Renderer<'_> {
             .flat_map(|chart| &chart.installed)
             .map(String::as_str)
             .collect();
-        for root in self.chart_roots(candidates, &repositories, &requested, &deployed) {
+        for root in self.chart_roots(candidates, &repositories, &deployed) {
             for file in root
                 .units
                 .iter()
@@ -211,7 +206,7 @@ impl Renderer<'_> {
         root
     }
 
-    fn seeds(&self, candidates: &[Candidate], requested: &BTreeSet<String>) -> Vec<Seed> {
+    fn seeds(&self, candidates: &[Candidate]) -> Vec<Seed> {
         let kustomizations = candidates
             .par_iter()
             .filter(|file| file.start == Some(Start::Kustomization));
@@ -222,14 +217,6 @@ impl Renderer<'_> {
             .values()
             .flat_map(|listing| &listing.files)
             .collect();
-        let above_requested: BTreeSet<_> = requested
-            .iter()
-            .flat_map(|path| paths::ancestors(path))
-            .collect();
-        let is_near_requested = |file: &Arc<str>| {
-            above_requested.contains(paths::split(file).0)
-                || paths::ancestors(file).any(|path| requested.contains(path))
-        };
         let find = |path: &Arc<str>| {
             Some(
                 &candidates[candidates
@@ -262,7 +249,7 @@ impl Renderer<'_> {
                 .filter_map(find)
                 .flat_map(|file| file.resources.clone())
                 .collect();
-            let is_relevant = !resources.is_empty() || listed.iter().any(is_near_requested);
+
             let root = Root {
                 start: Start::Kustomization,
                 files: vec![file.clone()],
@@ -272,7 +259,7 @@ impl Renderer<'_> {
             seeds.push(Seed {
                 root,
                 resources,
-                is_wanted: is_relevant && !listings[file].is_component,
+                is_wanted: !listings[file].is_component,
             });
         }
         let mut directories: BTreeMap<_, Vec<&Candidate>> = BTreeMap::new();

@@ -13,7 +13,7 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
     writeln!(out, r#"<?xml version="1.0" encoding="UTF-8"?>"#)?;
     writeln!(out, r#"<checkstyle version="{VERSION}">"#)?;
     for (path, mut findings) in by_file(report, view) {
-        findings.retain(|finding| finding.suppressed.is_none());
+        findings.retain(|finding| finding.hidden.is_none());
         if findings.is_empty() {
             continue;
         }

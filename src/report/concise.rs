@@ -3,20 +3,26 @@
 use std::io;
 
 use super::{
-    View, ending, paint::Paint, severity_word, shown, title, topic::Topic, topics, visible,
+    View, ending,
+    fold::{Item, fold},
+    paint::Paint,
+    severity_word, title,
+    topic::Topic,
+    visible,
 };
 use crate::finding::Report;
 
 /// Writes the findings, then the counts and what was covered.
 pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
     let paint = Paint::new(view.color);
-    let findings: Vec<_> = shown(report, view).collect();
-    let topics = topics(&findings, view);
-    for topic in &topics {
-        write_topic(topic, paint, out)?;
+    for item in fold(report, view) {
+        match item {
+            Item::Topic(topic) => write_topic(&topic, paint, out)?,
+            Item::More(more) => writeln!(out, "{more}")?,
+        }
     }
     ending::write_tables(report, view, out)?;
-    ending::write_ending_of_topics(report, &topics, view, out)
+    ending::write_ending_with_next_step(report, view, out)
 }
 
 fn write_topic(topic: &Topic<'_>, paint: Paint, out: &mut dyn io::Write) -> io::Result<()> {
@@ -40,11 +46,9 @@ fn write_topic(topic: &Topic<'_>, paint: Paint, out: &mut dyn io::Write) -> io::
     if !also.is_empty() {
         write!(out, " {}", paint.dim(&format!("(also {also})")))?;
     }
-    if let Some(note) = topic.copies_note() {
-        write!(out, " {}", paint.dim(&format!("({note})")))?;
-    }
-    if let Some(suppression) = &finding.suppressed {
-        let note = ending::suppression_note(suppression);
+
+    if let Some(hidden) = &finding.hidden {
+        let note = ending::hidden_note(hidden);
         write!(out, " {}", paint.dim(&format!("({note})")))?;
     }
     writeln!(out)

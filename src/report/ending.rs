@@ -2,20 +2,13 @@
 
 use std::{cmp::Reverse, collections::BTreeMap, io};
 
-use super::{
-    STDIN, View,
-    paint::Paint,
-    severity_word, shown,
-    summary::{NotShown, Summary},
-    topic::Topic,
-    visible,
-};
+use super::{STDIN, Show, View, paint::Paint, severity_word, shown, summary::Summary, visible};
 use crate::finding::{
-    Applicability, Coverage, Entry, FileSetInfo, Finding, Outcome, Report, ResolvedLocation,
-    Severity, Suppression, SuppressionKind,
+    Applicability, Coverage, Entry, FileSetInfo, Finding, Hidden, Outcome, Reason, Report,
+    ResolvedLocation, Severity, Suppression, SuppressionKind,
 };
 
-/// A baseline is suggested above this number of entries.
+/// A baseline is suggested above this number of findings.
 const MANY: usize = 20;
 
 /// How many inputs that could not be checked are named without `--show coverage`.
@@ -33,46 +26,61 @@ pub(super) fn write_tables(
     if view.show_sets {
         write_sets(&report.sets, out)?;
     }
-    if view.show_coverage {
+    if view.show.contains(&Show::Coverage) {
         write_coverage(&report.coverage, view, out)?;
     }
     Ok(())
 }
 
-/// Writes the ending of a list that groups findings. It counts the printed entries, and its last line is the next step.
-pub(super) fn write_ending_of_topics(
+/// Writes the counts, and then what to do next.
+pub(super) fn write_ending_with_next_step(
     report: &Report,
-    topics: &[Topic<'_>],
     view: &View,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
     if view.quiet {
         return Ok(());
     }
-    let leads = || topics.iter().map(|topic| topic.lead);
-    write_summary(report, Summary::count(leads(), view), view, out)?;
-    let open = leads().filter(|finding| finding.suppressed.is_none());
-    let Some(worst) = open.min_by_key(|finding| Reverse(finding.severity)) else {
+    write_summary(report, view, out)?;
+    let open = || shown(report, view).filter(|finding| finding.hidden.is_none());
+    let Some(worst) = open().min_by_key(|finding| Reverse(finding.severity)) else {
         return Ok(());
     };
-    let next = Paint::new(view.color).word("next:");
-    let rule = visible::line(&worst.rule);
-    if let Some((count, flag)) = fixable(report, view) {
-        writeln!(
-            out,
-            "{next} add `{flag}` to fix {count} automatically, or run `seaworthy explain {rule}`"
-        )
-    } else if topics.len() > MANY && known(report).next().is_none() {
-        writeln!(
-            out,
-            "{next} run `seaworthy explain {rule}`, or accept existing findings with `--write-baseline`"
-        )
+    let explain = format!("run `seaworthy explain {}`", visible::line(&worst.rule));
+    let mut reasons = report
+        .findings
+        .iter()
+        .filter_map(|finding| finding.hidden.as_deref())
+        .map(Hidden::reason);
+    let step = if let Some((count, flag)) = fixable(report, view) {
+        format!("add `{flag}` to fix {count} automatically, or {explain}")
+    } else if open().count() > MANY
+        && report.changes.is_none()
+        && !reasons.any(|reason| reason == Reason::Baseline)
+    {
+        format!("{explain}, or accept existing findings with `--write-baseline`")
     } else {
-        writeln!(
-            out,
-            "{next} run `seaworthy explain {rule}` to see how to fix it"
-        )
-    }
+        format!("{explain} to see how to fix it")
+    };
+    writeln!(out, "{} {step}", Paint::new(view.color).word("next:"))?;
+    write_template_hint(report, view, out)
+}
+
+/// Shows the line of configuration that answers the errors in files that the project's own code completes.
+fn write_template_hint(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
+    let Some(directory) = &report.likely_template else {
+        return Ok(());
+    };
+    let glob = serde_json::Value::from(format!("{directory}/**")).to_string();
+    let line = format!(
+        "if your own code completes the files in `{directory}`, add this to seaworthy.yaml: `purposes: {{template: [{glob}]}}`"
+    );
+    writeln!(
+        out,
+        "{} {}",
+        Paint::new(view.color).word("note:"),
+        visible::line(&line)
+    )
 }
 
 /// Returns how many findings have a safe fix, or else an unsafe one, and the flag that applies it.
@@ -82,7 +90,7 @@ fn fixable(report: &Report, view: &View) -> Option<(usize, &'static str)> {
         (Applicability::Unsafe, "--unsafe-fixes"),
     ];
     flags.into_iter().find_map(|(applicability, flag)| {
-        let open = shown(report, view).filter(|finding| finding.suppressed.is_none());
+        let open = shown(report, view).filter(|finding| finding.hidden.is_none());
         let fixes = open
             .filter(|finding| &*finding.place.path != STDIN)
             .filter_map(|finding| finding.fix.as_ref());
@@ -102,22 +110,17 @@ pub(super) fn write_ending(
     if view.quiet {
         return Ok(());
     }
-    write_summary(report, Summary::of(report, view), view, out)
+    write_summary(report, view, out)?;
+    write_template_hint(report, view, out)
 }
 
 /// Writes the counts of printed and hidden findings, and what was and was not checked.
-fn write_summary(
-    report: &Report,
-    printed: Summary,
-    view: &View,
-    out: &mut dyn io::Write,
-) -> io::Result<()> {
+fn write_summary(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
     let paint = Paint::new(view.color);
     let coverage = &report.coverage;
-    let unread = coverage
-        .entries
-        .iter()
-        .filter(|entry| entry.outcome == Outcome::NotUnderstood && !view.show_coverage);
+    let unread = coverage.entries.iter().filter(|entry| {
+        entry.outcome == Outcome::NotUnderstood && !view.show.contains(&Show::Coverage)
+    });
     // Each reason is named once before any is repeated. Hidden directories come last.
     let mut counts: BTreeMap<_, usize> = BTreeMap::new();
     let mut unread: Vec<_> = unread
@@ -140,8 +143,21 @@ fn write_summary(
             visible::line(&entry.reason)
         )?;
     }
-    let known = known(report).filter(|_| !view.show_suppressed).count();
-    let mut hidden = not_shown(Summary::of(report, view).not_shown, known);
+    for name in report
+        .changes
+        .iter()
+        .flat_map(|changes| &changes.not_compared)
+        .take(MAX_NAMED)
+    {
+        let head = paint.severity(Severity::Warning, "not compared:");
+        writeln!(
+            out,
+            "{head} {} could not be built before this change",
+            visible::line(name)
+        )?;
+    }
+    let printed = Summary::of(report, view);
+    let mut hidden = not_shown(&printed);
     if !hidden.is_empty() {
         hidden = format!(" {}", paint.dim(&format!("({hidden})")));
     }
@@ -155,8 +171,18 @@ fn write_summary(
     }
 }
 
-/// Describes the location and reason of a suppression.
-pub(super) fn suppression_note(suppression: &Suppression) -> String {
+/// Says why a finding is hidden, and where the evidence is.
+pub(super) fn hidden_note(hidden: &Hidden) -> String {
+    let why = match hidden {
+        Hidden::Suppressed(suppression) => return suppression_note(suppression),
+        Hidden::Existing(evidence) => format!("existing, because {}", evidence.because),
+        Hidden::Possible => "possible, because the files do not prove it".to_owned(),
+        Hidden::Purpose(purpose) => purpose.to_string(),
+    };
+    format!("hidden: {}", visible::line(&why))
+}
+
+fn suppression_note(suppression: &Suppression) -> String {
     let ResolvedLocation { path, start, .. } = &suppression.place;
     let line = start.line;
     let place = match suppression.kind {
@@ -185,45 +211,35 @@ fn found(summary: &Summary, paint: Paint) -> String {
             paint.severity(Severity::Warning, &warnings),
         ),
         (summary.info, paint.severity(Severity::Info, &info)),
-        (
-            summary.suppressed,
-            format!("{} suppressed", summary.suppressed),
-        ),
+        (summary.hidden, format!("{} hidden", summary.hidden)),
     ];
     let there = parts.into_iter().filter(|(count, _)| *count > 0);
     there.map(|(_, text)| text).collect::<Vec<_>>().join(", ")
 }
 
-/// The findings that a baseline suppresses.
-fn known(report: &Report) -> impl Iterator<Item = &Finding> {
-    let is_known = |finding: &&Finding| {
-        let suppressed = finding.suppressed.as_ref();
-        suppressed.is_some_and(|one| one.kind == SuppressionKind::Baseline)
+/// How many findings are not written, how many of them are errors, and how to see them.
+fn not_shown(summary: &Summary) -> String {
+    let describe = |(word, counts): (&'static str, super::summary::NotShown)| match counts.errors {
+        0 => (format!("{} {word}", counts.findings), word),
+        errors => (
+            format!(
+                "{} {word} with {}",
+                counts.findings,
+                counted(errors, "error")
+            ),
+            word,
+        ),
     };
-    report.findings.iter().filter(is_known)
-}
-
-/// How many are not shown, and how to see them; `known` of the suppressed ones are those of a baseline.
-fn not_shown(counts: NotShown, known: usize) -> String {
-    let parts = [
-        (counts.info, "info", "info"),
-        (counts.possible, "possible", "possible"),
-        (known, "in the baseline", "suppressed"),
-        (counts.suppressed - known, "suppressed", "suppressed"),
-    ];
-    let hidden = parts.iter().filter(|(count, ..)| *count > 0);
-    let (counts, mut flags): (Vec<_>, Vec<_>) = hidden
-        .map(|(count, words, flag)| (format!("{count} {words}"), *flag))
-        .unzip();
-    flags.dedup();
-    if counts.is_empty() {
-        return String::new();
+    let (counts, words): (Vec<_>, Vec<_>) = summary.not_shown().map(describe).unzip();
+    match words.len() {
+        0 => String::new(),
+        1..=2 => format!(
+            "hidden: {}; use --show {}",
+            counts.join(", "),
+            words.join(",")
+        ),
+        _ => format!("hidden: {}; use --show all", counts.join(", ")),
     }
-    format!(
-        "hidden: {}; use --show {}",
-        counts.join(", "),
-        flags.join(",")
-    )
 }
 
 fn covered(coverage: &Coverage) -> String {
@@ -278,7 +294,7 @@ fn covered(coverage: &Coverage) -> String {
 }
 
 fn write_statistics(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
-    let rows = by_rule(shown(report, view));
+    let rows = by_rule(shown(report, view).filter(|finding| finding.hidden.is_none()));
     let digits = rows
         .first()
         .map_or(0, |(_, (count, _))| count.to_string().len());

@@ -1,75 +1,91 @@
-//! Collapses long runs of similar findings.
+//! Makes a long list short for people: first by object, then by rule.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap};
+use std::fmt;
 
-use super::{title, topic::Topic};
-use crate::finding::{Finding, Severity};
+use super::topic::{self, Topic};
+use super::{View, counted, shown, title};
+use crate::finding::Report;
 
-/// How many similar findings are shown.
+/// A list of at most this many entries fits on a screen. It stays whole, and in the order of the files.
+const SHORT: usize = 10;
+
+/// How many entries of one rule a longer list has.
 const SHOWN: usize = 3;
 
 /// An entry of the list.
-pub(super) enum Item<'t, 'a> {
-    /// A finding, in full, with those of its topic.
-    Topic(&'t Topic<'a>),
-    /// The similar findings that are not shown.
-    CollapsedFindings(CollapsedFindings),
+pub(super) enum Item<'a> {
+    /// A finding, with the others of its topic in the same object.
+    Topic(Topic<'a>),
+    /// The remaining entries of the rule above.
+    More(More),
 }
 
-/// Findings that are similar to those above.
-pub(super) struct CollapsedFindings {
-    /// The number of entries.
-    pub(super) count: usize,
-    /// In how many files.
-    pub(super) files: usize,
+/// The findings that are folded away.
+pub(super) struct More {
+    findings: usize,
+    files: usize,
 }
 
-/// The key of similar findings: rule and case, severity, and the message without its names.
-type Cause = (String, Severity, String);
-
-/// Keeps the first few similar findings, followed by the number of the others.
-///
-/// A single remaining finding is shown, because the note would also take a line.
-pub(super) fn fold<'t, 'a>(topics: &'t [Topic<'a>]) -> Vec<Item<'t, 'a>> {
-    let mut groups: HashMap<Cause, Vec<&Topic<'_>>> = HashMap::new();
-    for topic in topics {
-        groups.entry(cause(topic.lead)).or_default().push(topic);
+/// Returns the entries. A long list starts with the errors, and within each severity with the rules that report least.
+pub(super) fn fold<'a>(report: &'a Report, view: &View) -> Vec<Item<'a>> {
+    let findings: Vec<_> = shown(report, view).collect();
+    if view.all {
+        return findings
+            .into_iter()
+            .map(Topic::of)
+            .map(Item::Topic)
+            .collect();
     }
-    let mut seen: HashMap<Cause, usize> = HashMap::new();
-    let mut items = Vec::new();
+    let topics = topic::gather(&findings);
+    if topics.len() <= SHORT {
+        return topics.into_iter().map(Item::Topic).collect();
+    }
+    let mut by_rule: HashMap<_, Vec<_>> = HashMap::new();
     for topic in topics {
-        let cause = cause(topic.lead);
-        let group = groups.get(&cause).map_or(&[][..], Vec::as_slice);
-        let rest = match group.get(SHOWN..) {
-            Some(rest) if rest.len() > 1 => rest,
-            _ => &[],
+        let reason = topic
+            .lead
+            .hidden
+            .as_ref()
+            .map(|hidden| hidden.reason().name());
+        let key = (reason, Reverse(topic.lead.severity), title(topic.lead));
+        by_rule.entry(key).or_default().push(topic);
+    }
+    let mut by_rule = Vec::from_iter(by_rule);
+    by_rule.sort_by_cached_key(|((reason, severity, title), topics)| {
+        (*reason, *severity, topics.len(), title.clone())
+    });
+    let mut items = Vec::new();
+    for (_, mut topics) in by_rule {
+        // A single remaining entry is shown, because the note would also take a line.
+        let rest = topics.split_off(if topics.len() > SHOWN + 1 {
+            SHOWN
+        } else {
+            topics.len()
+        });
+        items.extend(topics.into_iter().map(Item::Topic));
+        let paths: Vec<_> = rest
+            .iter()
+            .flat_map(Topic::findings)
+            .map(|finding| &finding.place.path)
+            .collect();
+        let more = More {
+            findings: paths.len(),
+            files: BTreeSet::from_iter(paths).len(),
         };
-        let count = seen.entry(cause).or_default();
-        *count += 1;
-        if *count <= group.len() - rest.len() {
-            items.push(Item::Topic(topic));
-        }
-        if *count == SHOWN && !rest.is_empty() {
-            items.push(Item::CollapsedFindings(more(rest)));
-        }
+        items.extend((more.findings > 0).then_some(Item::More(more)));
     }
     items
 }
 
-fn more(topics: &[&Topic<'_>]) -> CollapsedFindings {
-    let findings = topics.iter().flat_map(|topic| topic.findings());
-    let paths = findings.map(|finding| &*finding.place.path);
-    CollapsedFindings {
-        count: topics.len(),
-        files: paths.collect::<BTreeSet<_>>().len(),
+impl fmt::Display for More {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(
+            out,
+            "… and {} more like this in {} (--all shows them)",
+            self.findings,
+            counted(self.files, "file")
+        )
     }
-}
-
-fn cause(finding: &Finding) -> Cause {
-    let words = finding.message.split('`').step_by(2);
-    (
-        title(finding),
-        finding.severity,
-        words.collect::<Vec<_>>().join("`"),
-    )
 }

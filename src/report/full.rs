@@ -6,11 +6,11 @@ use super::{
     STDIN, View,
     draw::Block,
     ending,
-    fold::{CollapsedFindings, Item, fold},
+    fold::{Item, fold},
     paint::Paint,
-    severity_word, shown, title,
+    severity_word, title,
     topic::Topic,
-    topics, visible,
+    visible,
     wrap::wrap,
 };
 use crate::finding::{Finding, Problem, Report, Severity};
@@ -23,23 +23,16 @@ const ALSO: usize = 6;
 
 /// Writes the grouped findings, then the summary.
 pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
-    let findings: Vec<_> = shown(report, view).collect();
-    let topics = topics(&findings, view);
-    let items = if view.all {
-        topics.iter().map(Item::Topic).collect()
-    } else {
-        fold(&topics)
-    };
     let mut printed = AlreadyPrinted::default();
-    for item in items {
+    for item in fold(report, view) {
         match item {
-            Item::Topic(topic) => write_topic(topic, view, &mut printed, out)?,
-            Item::CollapsedFindings(more) => write_more(&more, out)?,
+            Item::Topic(topic) => write_topic(&topic, view, &mut printed, out)?,
+            Item::More(more) => writeln!(out, "{more}")?,
         }
         writeln!(out)?;
     }
     ending::write_tables(report, view, out)?;
-    ending::write_ending_of_topics(report, &topics, view, out)
+    ending::write_ending_with_next_step(report, view, out)
 }
 
 /// The texts that are not repeated.
@@ -89,16 +82,14 @@ fn write_topic<'a>(
         writeln!(out, "  {} {object}", paint.word("in:"))?;
     }
     write_also(topic, view, out)?;
-    if let Some(note) = topic.copies_note() {
-        writeln!(out, "  {} {note}", paint.word("note:"))?;
+
+    let is_news = |help: &&str| printed.is_new(&finding.place.path, help) || view.all;
+    if let Some(help) = finding.help.as_deref().filter(is_news) {
+        write_help(help, block.gutter(), view, out)?;
     }
-    let is_news = |help: &String| printed.is_new(&finding.place.path, help) || view.all;
-    if let Some(help) = topic.help().filter(is_news) {
-        write_help(&help, block.gutter(), view, out)?;
-    }
-    if let Some(suppression) = &finding.suppressed {
+    if let Some(hidden) = &finding.hidden {
         let note = paint.word("note:");
-        writeln!(out, "  {note} {}", ending::suppression_note(suppression))?;
+        writeln!(out, "  {note} {}", ending::hidden_note(hidden))?;
     }
     // Without a hyperlink, name the documentation at the rule's first finding.
     if printed.rules.insert(&finding.rule) && !(view.hyperlinks && finding.url.is_some()) {
@@ -186,15 +177,6 @@ fn write_help(help: &str, gutter: usize, view: &View, out: &mut dyn io::Write) -
         }
     }
     Ok(())
-}
-
-fn write_more(more: &CollapsedFindings, out: &mut dyn io::Write) -> io::Result<()> {
-    let CollapsedFindings { count, files } = more;
-    let files = ending::counted(*files, "file");
-    writeln!(
-        out,
-        "… and {count} more like this in {files} (--all shows them)"
-    )
 }
 
 fn linked(finding: &Finding, view: &View) -> String {

@@ -27,7 +27,7 @@ fn write_command(finding: &Finding, out: &mut dyn io::Write) -> io::Result<()> {
     let place = &finding.place;
     let command = match finding.severity {
         // A suppressed finding does not fail the run.
-        _ if finding.suppressed.is_some() => "notice",
+        _ if finding.hidden.is_some() => "notice",
         Severity::Error => "error",
         Severity::Warning => "warning",
         Severity::Info => "notice",
@@ -56,8 +56,8 @@ fn write_command(finding: &Finding, out: &mut dyn io::Write) -> io::Result<()> {
 /// Appends the suppression or the help to the message, because an annotation has only one text.
 fn message(finding: &Finding) -> String {
     let mut text = visible::line(&message_with_template(finding)).into_owned();
-    if let Some(suppression) = &finding.suppressed {
-        text = format!("{text}\n{}", ending::suppression_note(suppression));
+    if let Some(hidden) = &finding.hidden {
+        text = format!("{text}\n{}", ending::hidden_note(hidden));
     } else if let Some(help) = &finding.help {
         text = format!("{text}\nhelp: {}", visible::lines(help));
     }

@@ -16,7 +16,7 @@ use crate::finding::{Finding, Report, Severity};
 pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
     let findings = report.findings.iter().zip(fingerprints(report));
     let issues: Vec<_> = findings
-        .filter(|(finding, _)| view.hides(finding).is_none() && finding.suppressed.is_none())
+        .filter(|(finding, _)| view.writes(finding) && finding.hidden.is_none())
         .map(|(finding, fingerprint)| Lazy(move || issue(finding, &fingerprint)))
         .collect();
     write_json(&issues, out)

@@ -115,8 +115,8 @@ fn write_finding(finding: &Finding, out: &mut dyn io::Write) -> io::Result<()> {
         xml::link(&title(finding), finding.url.as_deref()),
         xml::prose(&message_with_template(finding)),
     )?;
-    if let Some(suppression) = &finding.suppressed {
-        let note = ending::suppression_note(suppression);
+    if let Some(hidden) = &finding.hidden {
+        let note = ending::hidden_note(hidden);
         writeln!(out, "<p>{}</p>", xml::line(&note))?;
     }
     write_excerpt(&finding.place, out)?;

@@ -2,14 +2,15 @@
 //!
 //! The shape is a promise: within a `version` keys are added, never renamed, removed or given another meaning.
 
+use std::collections::BTreeMap;
 use std::io;
 
 use serde::Serialize;
 
 use super::{View, fingerprint::fingerprints, summary::Summary, write_json};
 use crate::finding::{
-    ApiServerAction, Applicability, Confidence, Coverage, Edit, Entry, Finding, Fix, ObjectName,
-    Outcome, Position, Related, Report, ResolvedLocation, Severity, Suppression,
+    ApiServerAction, Applicability, Confidence, Coverage, Edit, Entry, Finding, Fix, Hidden,
+    ObjectName, Outcome, Position, Related, Report, ResolvedLocation, Severity, Suppression,
 };
 
 const VERSION: u32 = 1;
@@ -20,7 +21,7 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
         version: VERSION,
         findings: finding_rows(report, view).collect(),
         coverage: coverage_row(&report.coverage),
-        summary: Summary::of(report, view),
+        summary: summary_row(&Summary::of(report, view)),
     };
     write_json(&document, out)
 }
@@ -48,7 +49,35 @@ struct Document<'a> {
     /// The checked and skipped inputs.
     coverage: CoverageRow<'a>,
     /// The counts of all findings, including hidden ones.
-    summary: Summary,
+    summary: SummaryRow,
+}
+
+/// The counts of findings.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct SummaryRow {
+    errors: usize,
+    warnings: usize,
+    info: usize,
+    /// Written although they are hidden.
+    hidden: usize,
+    /// Not written, by the word that `--show` takes.
+    not_shown: BTreeMap<&'static str, usize>,
+    /// How many of those are errors.
+    errors_not_shown: usize,
+}
+
+/// Why a finding does not count.
+#[derive(Serialize)]
+struct HiddenRow<'a> {
+    /// The word that `--show` takes.
+    reason: &'static str,
+    /// The reason in words.
+    message: String,
+    /// The file or directory with the evidence, or null.
+    path: Option<&'a str>,
+    /// Its line, or null.
+    line: Option<u32>,
 }
 
 /// A line of `json-lines`.
@@ -95,7 +124,9 @@ struct FindingRow<'a> {
     labels: Vec<LabelRow<'a>>,
     /// Changes that would resolve it.
     fixes: Vec<FixRow<'a>>,
-    /// The suppression, or null.
+    /// Why it does not count, or null.
+    hidden: Option<HiddenRow<'a>>,
+    /// The suppression or the entry of the baseline, or null.
     suppressed: Option<SuppressionRow<'a>>,
     /// The same in every run, whatever moves around it; unique in a report.
     fingerprint: String,
@@ -171,7 +202,7 @@ struct SkippedRow<'a> {
 fn finding_rows<'a>(report: &'a Report, view: &'a View) -> impl Iterator<Item = FindingRow<'a>> {
     let findings = report.findings.iter().zip(fingerprints(report));
     findings
-        .filter(|(finding, _)| view.hides(finding).is_none())
+        .filter(|(finding, _)| view.writes(finding))
         .map(|(finding, fingerprint)| finding_row(finding, fingerprint))
 }
 
@@ -193,8 +224,33 @@ fn finding_row(finding: &Finding, fingerprint: String) -> FindingRow<'_> {
         template: finding.template.as_deref(),
         labels: finding.related.iter().map(label_row).collect(),
         fixes: finding.fix.as_deref().map(fix_row).into_iter().collect(),
-        suppressed: finding.suppressed.as_deref().map(suppression_row),
+        hidden: finding.hidden.as_deref().map(hidden_row),
+        suppressed: finding.suppression().map(suppression_row),
         fingerprint,
+    }
+}
+
+fn summary_row(summary: &Summary) -> SummaryRow {
+    SummaryRow {
+        errors: summary.errors,
+        warnings: summary.warnings,
+        info: summary.info,
+        hidden: summary.hidden,
+        not_shown: summary
+            .not_shown()
+            .map(|(word, counts)| (word, counts.findings))
+            .collect(),
+        errors_not_shown: summary.not_shown().map(|(_, counts)| counts.errors).sum(),
+    }
+}
+
+fn hidden_row(hidden: &Hidden) -> HiddenRow<'_> {
+    let (path, line) = hidden.place().unzip();
+    HiddenRow {
+        reason: hidden.reason().name(),
+        message: super::ending::hidden_note(hidden),
+        path,
+        line: line.flatten(),
     }
 }
 

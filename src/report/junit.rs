@@ -46,9 +46,7 @@ impl Suite<'_> {
 
     fn failures(&self) -> usize {
         let findings = self.findings.iter();
-        findings
-            .filter(|finding| finding.suppressed.is_none())
-            .count()
+        findings.filter(|finding| finding.hidden.is_none()).count()
     }
 
     fn skipped(&self) -> usize {
@@ -99,8 +97,8 @@ fn write_case(path: &str, finding: &Finding, out: &mut dyn io::Write) -> io::Res
         r#"    <testcase name="{title} {}:{}" classname="{path}">"#,
         start.line, start.column
     )?;
-    if let Some(suppression) = &finding.suppressed {
-        let note = xml::line(&ending::suppression_note(suppression));
+    if let Some(hidden) = &finding.hidden {
+        let note = xml::line(&ending::hidden_note(hidden));
         writeln!(out, r#"      <skipped message="{note}"/>"#)?;
     } else {
         write!(

@@ -53,8 +53,8 @@ fn write_table(findings: &[&Finding], limit: usize, out: &mut dyn io::Write) -> 
 fn row(finding: &Finding) -> String {
     let place = &finding.place;
     let mut what = cell(&message_with_template(finding));
-    if let Some(suppression) = &finding.suppressed {
-        what = format!("{what} ({})", cell(&ending::suppression_note(suppression)));
+    if let Some(hidden) = &finding.hidden {
+        what = format!("{what} ({})", cell(&ending::hidden_note(hidden)));
     }
     format!(
         "| {} | {}:{}:{} | {} | {what} |",

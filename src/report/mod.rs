@@ -1,6 +1,6 @@
 //! The output formats, one per file. Each turns a [`Report`] into text.
 //!
-//! [`View::hides`] decides which findings are shown, for all formats.
+//! [`View::writes`] says which findings are written, for all formats.
 
 mod changes;
 mod checkstyle;
@@ -17,9 +17,9 @@ mod json;
 mod junit;
 mod log_safe;
 pub(crate) mod markdown;
-mod merge;
+
 pub(crate) mod paint;
-mod priority;
+
 mod rdjson;
 mod sarif;
 mod snippet;
@@ -37,9 +37,8 @@ use serde_json::Value;
 
 pub(crate) use self::ending::counted;
 pub(crate) use self::log_safe::LogSafe;
-use self::topic::Topic;
 
-use crate::finding::{Confidence, Finding, Problem, Report, Severity};
+use crate::finding::{Finding, Problem, Reason, Report, Severity};
 
 /// The address of the documentation site: `homepage` in `Cargo.toml`. Reports have no links while it is not set.
 pub const HOME: Option<&str> = match env!("CARGO_PKG_HOMEPAGE") {
@@ -178,14 +177,8 @@ pub struct View {
     pub hyperlinks: bool,
     /// Columns of the terminal; 0 when there is none.
     pub width: usize,
-    /// Whether `info` findings are shown.
-    pub show_info: bool,
-    /// Whether suppressed findings are shown.
-    pub show_suppressed: bool,
-    /// Whether findings with low confidence are shown.
-    pub show_possible: bool,
-    /// Whether every input is listed with its outcome.
-    pub show_coverage: bool,
+    /// What is written in addition to the errors and warnings that count.
+    pub show: Vec<Show>,
     /// Whether the file sets are listed.
     pub show_sets: bool,
     /// Whether similar findings are shown one by one.
@@ -196,46 +189,38 @@ pub struct View {
     pub quiet: bool,
 }
 
-/// Why a finding is not shown.
+/// Output that is not written by default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Hidden {
-    /// It is suppressed.
-    Suppressed,
-    /// Its confidence is low.
-    Possible,
-    /// Its severity is `info`.
+pub enum Show {
+    /// Every input, and whether it was checked.
+    Coverage,
+    /// Findings of severity `info`.
     Info,
+    /// Findings that are hidden for this reason, whatever their severity.
+    Hidden(Reason),
+    /// Every finding.
+    All,
 }
 
 impl View {
-    /// Why this finding is not shown; nothing when it is.
+    /// Whether a finding is written.
     #[must_use]
-    pub fn hides(&self, finding: &Finding) -> Option<Hidden> {
-        if finding.suppressed.is_some() && !self.show_suppressed {
-            return Some(Hidden::Suppressed);
-        }
-        if finding.confidence == Confidence::Possible {
-            return (!self.show_possible).then_some(Hidden::Possible);
-        }
-        (finding.severity == Severity::Info && !self.show_info).then_some(Hidden::Info)
+    pub fn writes(&self, finding: &Finding) -> bool {
+        let needed = match &finding.hidden {
+            Some(hidden) => Show::Hidden(hidden.reason()),
+            None if finding.severity == Severity::Info => Show::Info,
+            None => return true,
+        };
+        self.show.contains(&needed) || self.show.contains(&Show::All)
     }
 }
 
-/// Returns the shown findings in report order. They can include suppressed ones, which never affect the exit code.
+/// Returns the written findings in report order. They can include hidden ones, which never affect the exit code.
 pub fn shown<'a>(report: &'a Report, view: &View) -> impl Iterator<Item = &'a Finding> {
-    let findings = report.findings.iter();
-    findings.filter(|finding| view.hides(finding).is_none())
-}
-
-/// The entries of a report for people, the most important first. Without `--all`, one entry covers a topic and its copies.
-fn topics<'a>(findings: &[&'a Finding], view: &View) -> Vec<Topic<'a>> {
-    let mut topics = if view.all {
-        findings.iter().copied().map(Topic::of).collect()
-    } else {
-        priority::merge_copies(topic::gather(findings))
-    };
-    priority::sort(&mut topics);
-    topics
+    report
+        .findings
+        .iter()
+        .filter(|finding| view.writes(finding))
 }
 
 /// The message for formats that have no field for the Helm template of a finding.

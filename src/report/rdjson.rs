@@ -15,7 +15,7 @@ use crate::finding::{Edit, Finding, Position, Report, ResolvedLocation};
 
 /// Writes the shown findings.
 pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
-    let findings = shown(report, view).filter(|finding| finding.suppressed.is_none());
+    let findings = shown(report, view).filter(|finding| finding.hidden.is_none());
     let document = Document {
         source: without_empty(json!({"name": "seaworthy", "url": HOME})),
         diagnostics: findings.map(|it| Lazy(move || diagnostic(it))).collect(),

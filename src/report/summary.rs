@@ -1,60 +1,57 @@
-//! How many findings there are, and how many are not shown.
+//! Counts findings. Every format uses these numbers.
 
-use serde::Serialize;
+use std::collections::BTreeMap;
 
-use super::{Hidden, View};
-use crate::finding::{Finding, Report, Severity};
+use super::View;
+use crate::finding::{Reason, Report, Severity};
 
-/// The findings of a report, counted as a view shows them.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
+/// The findings of a report, as a view writes them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Summary {
-    /// Shown, of severity error.
+    /// The errors that count.
     pub(super) errors: usize,
-    /// Shown, of severity warning.
+    /// The warnings that count.
     pub(super) warnings: usize,
-    /// Shown, of severity info.
+    /// The written findings of severity `info`.
     pub(super) info: usize,
-    /// Shown although suppressed.
-    pub(super) suppressed: usize,
-    /// The others.
-    pub(super) not_shown: NotShown,
+    /// The findings that are written although they are hidden.
+    pub(super) hidden: usize,
+    /// The others, by their reason. `None` is for those of severity `info` that nothing hides.
+    pub(super) not_shown: BTreeMap<Option<Reason>, NotShown>,
 }
 
-/// Findings that are not shown, each counted under the first reason.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+/// The findings that are not written for one reason.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct NotShown {
-    /// Suppressed.
-    pub(super) suppressed: usize,
-    /// With low confidence.
-    pub(super) possible: usize,
-    /// The findings with severity `info`.
-    pub(super) info: usize,
+    pub(super) findings: usize,
+    /// How many of them are errors.
+    pub(super) errors: usize,
 }
 
 impl Summary {
-    /// Counts the findings of a report.
     pub(super) fn of(report: &Report, view: &View) -> Self {
-        Self::count(report.findings.iter(), view)
-    }
-
-    /// Counts these findings.
-    pub(super) fn count<'f>(findings: impl Iterator<Item = &'f Finding>, view: &View) -> Self {
         let mut summary = Self::default();
-        for finding in findings {
-            let counter = match view.hides(finding) {
-                Some(Hidden::Suppressed) => &mut summary.not_shown.suppressed,
-                Some(Hidden::Possible) => &mut summary.not_shown.possible,
-                Some(Hidden::Info) => &mut summary.not_shown.info,
-                None if finding.suppressed.is_some() => &mut summary.suppressed,
-                None => match finding.severity {
-                    Severity::Error => &mut summary.errors,
-                    Severity::Warning => &mut summary.warnings,
-                    Severity::Info => &mut summary.info,
-                },
-            };
-            *counter += 1;
+        for finding in &report.findings {
+            let reason = finding.hidden.as_ref().map(|hidden| hidden.reason());
+            match (reason, finding.severity) {
+                _ if !view.writes(finding) => {
+                    let counts = summary.not_shown.entry(reason).or_default();
+                    counts.findings += 1;
+                    counts.errors += usize::from(finding.severity == Severity::Error);
+                }
+                (Some(_), _) => summary.hidden += 1,
+                (None, Severity::Error) => summary.errors += 1,
+                (None, Severity::Warning) => summary.warnings += 1,
+                (None, Severity::Info) => summary.info += 1,
+            }
         }
         summary
+    }
+
+    /// The findings that are not written, each with the word that `--show` takes.
+    pub(super) fn not_shown(&self) -> impl Iterator<Item = (&'static str, NotShown)> {
+        self.not_shown
+            .iter()
+            .map(|(reason, counts)| (reason.map_or("info", Reason::name), *counts))
     }
 }

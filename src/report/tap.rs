@@ -43,8 +43,8 @@ fn write_finding(number: usize, finding: &Finding, out: &mut dyn io::Write) -> i
         message_with_template(finding)
     );
     write!(out, "not ok {number} - {}", escaped(&name))?;
-    if let Some(suppression) = &finding.suppressed {
-        let note = ending::suppression_note(suppression);
+    if let Some(hidden) = &finding.hidden {
+        let note = ending::hidden_note(hidden);
         return writeln!(out, " # SKIP {}", escaped(&note));
     }
     writeln!(out, "\n  ---")?;

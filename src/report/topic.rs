@@ -4,10 +4,7 @@
 
 use std::{cmp::Reverse, collections::HashMap};
 
-use super::{
-    merge::{helps, messages},
-    snippet, title, visible,
-};
+use super::{snippet, title};
 use crate::finding::{Finding, ObjectName, Related, ResolvedLocation, Severity};
 
 /// A finding, and those that are printed with it.
@@ -16,8 +13,6 @@ pub(super) struct Topic<'a> {
     pub(super) lead: &'a Finding,
     /// The others, the worst first.
     pub(super) others: Vec<&'a Finding>,
-    /// The locations of the same findings in copies of the object.
-    pub(super) copies: Vec<&'a ResolvedLocation>,
 }
 
 /// Other findings of a topic with the same location and severity, printed on one line.
@@ -36,22 +31,7 @@ impl<'a> Topic<'a> {
         Self {
             lead,
             others: Vec::new(),
-            copies: Vec::new(),
         }
-    }
-
-    /// Names the copies of the object, if it has any: `same in b.yaml:12 and 3 more`.
-    pub(super) fn copies_note(&self) -> Option<String> {
-        let (first, rest) = self.copies.split_first()?;
-        let note = format!(
-            "same in {}:{}",
-            visible::line(&first.path),
-            first.start.line
-        );
-        Some(match rest.len() {
-            0 => note,
-            more => format!("{note} and {more} more"),
-        })
     }
 
     /// Every finding.
@@ -80,7 +60,7 @@ impl<'a> Topic<'a> {
                 severity: first.severity,
                 titles,
                 place: &first.place,
-                message: messages(&said),
+                message: said.join("; "),
             })
         });
         also.collect()
@@ -104,15 +84,6 @@ impl<'a> Topic<'a> {
                 _ => title(other),
             },
         })
-    }
-
-    /// The combined help of all findings at the lead location.
-    pub(super) fn help(&self) -> Option<String> {
-        let here = self.findings();
-        let here = here.filter(|finding| self.is_at_lead(&finding.place));
-        let all: Vec<_> = here.filter_map(|finding| finding.help.as_deref()).collect();
-        let first = self.lead.help.as_deref().or(all.first().copied())?;
-        Some(helps(&all).unwrap_or_else(|| first.to_owned()))
     }
 }
 
@@ -149,7 +120,7 @@ type Key<'a> = (&'a str, &'a str, &'a ObjectName);
 
 fn key(finding: &Finding) -> Option<Key<'_>> {
     let object = finding.object.as_deref()?;
-    let is_separate = finding.suppressed.is_some() || object.name.is_empty();
+    let is_separate = finding.hidden.is_some() || object.name.is_empty();
     let topic = finding.topic.as_deref().filter(|_| !is_separate)?;
     Some((topic, &finding.place.path, object))
 }

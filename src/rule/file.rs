@@ -10,7 +10,7 @@ use serde::ser::{SerializeMap, Serializer};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::finding::{ApiServerAction, ProblemKind, Severity};
+use crate::finding::{ApiServerAction, Class, Concern, Severity};
 use crate::manifest::{Program, Role};
 
 /// A rule. Its ID is the name of the file, and its group the name of the directory.
@@ -39,7 +39,7 @@ pub struct RuleFile {
     /// The IDs of equivalent checks, by linter.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub peers: BTreeMap<String, Vec<String>>,
-    /// Earlier IDs, which still work.
+    /// Earlier IDs, and those of the rules whose findings it combines. They also select, configure and suppress it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub formerly: Vec<String>,
     /// The target to check. A coded rule without one checks the whole set.
@@ -105,12 +105,15 @@ pub struct RuleFile {
     /// Findings with the same topic in one workload are shown as one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub topic: Option<String>,
-    /// The kind of problem. The default depends on the group.
+    /// The kind of problem. The default is `function` if the API server refuses the object, otherwise `fitness`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub concern: Option<ProblemKind>,
-    /// The cases whose warnings are `info` when a whole repository is checked. The rule's own ID stands for findings without a case.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub review_only: Vec<String>,
+    pub concern: Option<Concern>,
+    /// What it reports, if that changes how its findings are located, merged or compared.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub class: Option<Class>,
+    /// The text that it checks. The default is the result of a build.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reads: Option<Reads>,
     /// The profiles that include it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub profiles: Vec<String>,
@@ -123,6 +126,15 @@ pub struct RuleFile {
 }
 
 impl RuleFile {
+    /// The kind of problem, with its default.
+    #[must_use]
+    pub fn concern(&self) -> Concern {
+        self.concern.unwrap_or(match self.server {
+            Some(ApiServerAction::Refuses) => Concern::Function,
+            _ => Concern::Fitness,
+        })
+    }
+
     /// Whether the file itself has the logic, as `assert`, `cel` or `flags`. Otherwise the rule needs a function.
     #[must_use]
     pub fn is_declared(&self) -> bool {
@@ -143,6 +155,17 @@ pub enum Default {
     On,
     /// It is selected by id, group or profile.
     OptIn,
+}
+
+/// The texts that a rule checks when a file is the input of a build.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "kebab-case")]
+pub enum Reads {
+    /// Only the file as it is written.
+    Written,
+    /// The file and the result.
+    Both,
 }
 
 /// The thing that a rule checks.
@@ -223,6 +246,10 @@ pub enum Predicate {
     SharedVolumes,
     /// A Job, or a bare pod that is not restarted.
     RunsOnce,
+    /// A Job, a CronJob, or any other workload that is not long-running.
+    Finishes,
+    /// The workload sets `replicas: 0`.
+    NoReplicas,
     /// An Ingress or another route of the file set sends requests to the Service.
     Routed,
     /// The pod is a CSI driver.

@@ -36,8 +36,8 @@ pub use context::{
 pub use custom::CustomRule;
 pub use diagnostic::{Diagnostic, OptionalText};
 pub use file::{
-    Case, Cases, Default, DetailedExample, Example, Examples, Predicate, RuleFile, Target, When,
-    Workloads,
+    Case, Cases, Default, DetailedExample, Example, Examples, Predicate, Reads, RuleFile, Target,
+    When, Workloads,
 };
 pub use params::Params;
 pub use peer_id::{canonical_peer_id, has_peer_id};

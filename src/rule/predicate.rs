@@ -32,6 +32,10 @@ pub(super) fn matches(fact: Predicate, subject: &Subject<'_, '_>) -> bool {
             .object
             .is_some_and(|(index, _)| subject.set.graph().routes_to(index).next().is_some()),
         Predicate::RunsOnce => workload.is_some_and(|workload| workload.runs_once()),
+        Predicate::Finishes => workload.is_some_and(|workload| !workload.is_long_running()),
+        Predicate::NoReplicas => {
+            workload.is_some_and(|workload| workload.object.root.has_text("/spec/replicas", "0"))
+        }
         Predicate::KnownHelper => is_known_helper(subject),
         Predicate::LimitRangeMemoryLimit => has_default_limit(subject, "memory"),
         Predicate::LimitRangeMemoryRequest => has_default_request(subject, "memory"),

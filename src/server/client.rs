@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use crate::finding::{self, Finding, ResolvedLocation};
-use crate::report::View;
+use crate::finding::{self, Finding, Reason, ResolvedLocation};
+use crate::report::{Show, View};
 
 pub(super) const QUICK_FIX: &str = "quickfix";
 pub(super) const FIX_ALL: &str = "source.fixAll.seaworthy";
@@ -116,12 +116,19 @@ impl Client {
     }
 
     pub(super) fn shows(&self, finding: &Finding) -> bool {
-        let view = View {
-            show_info: self.settings.show_info,
-            show_possible: self.settings.show_possible,
+        let settings = &self.settings;
+        let show = [
+            (settings.show_info, Show::Info),
+            (settings.show_possible, Show::Hidden(Reason::Possible)),
+        ];
+        let show = show
+            .into_iter()
+            .filter_map(|(is_on, what)| is_on.then_some(what));
+        View {
+            show: show.collect(),
             ..View::default()
-        };
-        view.hides(finding).is_none()
+        }
+        .writes(finding)
     }
 
     pub(super) fn range(&self, location: &ResolvedLocation) -> Range {

@@ -7,10 +7,9 @@ use serde_json::{Value, json};
 use super::client::{Client, Overlap, Range};
 use super::suppression::is_template;
 use super::workspace::{Project, Workspace};
-use crate::finding::{Finding, Related, Severity};
+use crate::finding::{Concern, Finding, Related, Severity};
 use crate::rule::embedded;
 
-const SYNTAX_RULES: [&str; 2] = ["yaml-syntax-error", "yaml-key-duplicate"];
 const SCHEMA_RULES: [&str; 3] = ["field-unknown", "schema-violated", "scalar-type-ambiguous"];
 
 /// `DiagnosticTag.Deprecated`: editors strike the text through.
@@ -71,7 +70,7 @@ pub(super) fn of_finding(
     if let Some(url) = finding.url.as_deref() {
         item["codeDescription"] = json!({"href": url});
     }
-    if finding.rule.ends_with("-deprecated") {
+    if *finding.group == *"deprecation" {
         item["tags"] = json!([DEPRECATED]);
     }
     if client.has_related_information && !finding.related.is_empty() {
@@ -154,7 +153,7 @@ fn overlap(client: &Client, path: &Path, text: &str) -> Overlap {
 }
 
 fn is_covered(finding: &Finding, overlap: Overlap) -> bool {
-    let is_among = |rules: &[&str]| finding.template.is_none() && rules.contains(&&*finding.rule);
-    overlap != Overlap::Off && is_among(&SYNTAX_RULES)
-        || overlap == Overlap::Schema && is_among(&SCHEMA_RULES)
+    let is_schema = overlap == Overlap::Schema && SCHEMA_RULES.contains(&&*finding.rule);
+    finding.template.is_none()
+        && (overlap != Overlap::Off && finding.facts.concern == Concern::Syntax || is_schema)
 }

@@ -9,7 +9,7 @@ use std::{
 
 use super::{
     Buffers, CONFIGURATION, Directory, Discovery, Medium, STDIN, Skipped, Source, SourceKind,
-    Unlisted, chainsaw,
+    Unlisted,
     chart::Charts,
     exclude::Excludes,
     files::Files,
@@ -18,10 +18,8 @@ use super::{
     kustomization::{Kustomizations, is_kustomization},
     path::{directory_of, shown},
     project::Project,
-    purpose::FilePurpose,
     read::OsText,
     scripts::Scripts,
-    superseded,
     walk::{FoundFile, RequestedPath, Walk},
 };
 use crate::{finding::Outcome, span::SourceId};
@@ -172,7 +170,10 @@ impl<'a> SearchContext<'a> {
             found.is_requested = false;
         }
         search.found.extend(requested.found.iter().cloned());
-        search.paths.clone_from(&requested.paths);
+        // A commit might have none of the requested paths.
+        if !requested.paths.is_empty() {
+            search.paths.clone_from(&requested.paths);
+        }
         search.contexts.extend(requested.contexts.iter().cloned());
         let directory = requested
             .stdin
@@ -307,7 +308,6 @@ fn standard_input(walk: &mut Walk<'_>, filename: Option<&Path>, files: &Files) -
             path: STDIN.into(),
             linked: false,
             is_requested: true,
-            purpose: FilePurpose::default(),
         },
     }
 }
@@ -401,7 +401,7 @@ impl Classifier {
                         kind,
                         is_chart_crd,
                         is_requested: found.is_requested,
-                        purpose: found.purpose,
+
                         medium,
                     },
                 });
@@ -425,12 +425,11 @@ impl Classifier {
             .filter_map(|path| project.path_of(path).map(Arc::from));
         skipped.sort_by(|a, b| (&a.path, &a.reason).cmp(&(&b.path, &b.reason)));
         let directories = directories(&classified);
-        let mut sources: Vec<_> = classified
+        let sources: Vec<_> = classified
             .into_iter()
             .map(|classified| classified.source)
             .collect();
-        superseded::mark(&mut sources);
-        chainsaw::mark(&mut sources);
+
         Discovery {
             charts: charts.collect(),
             directories,

@@ -248,7 +248,9 @@ impl GitSnapshot {
 
     /// Whether a file can change the objects of the project.
     fn affects_objects(&self, file: &Path, now: &Discovery) -> bool {
-        let is_ignore_file = file.ends_with(".gitignore") || file.ends_with(".sourceignore");
+        let is_ignore_file = [".gitattributes", ".gitignore", ".sourceignore"]
+            .iter()
+            .any(|name| file.ends_with(name));
         is_manifest_name(file)
             || is_ignore_file
             || has_extension(file, &["tgz"])

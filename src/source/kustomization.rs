@@ -77,9 +77,6 @@ impl Kustomizations {
                 .then_some(Ok(SourceKind::Kustomization));
         }
         match self.referenced.get(&found.identity) {
-            None => self
-                .is_unlisted_patch(found)
-                .then_some(Ok(SourceKind::Patch)),
             Some(Role::Data) => Some(Err(Skipped {
                 path: shown(&found.path).into(),
                 outcome: Outcome::Nothing,
@@ -88,26 +85,12 @@ impl Kustomizations {
             })),
             Some(Role::Patch) => Some(Ok(SourceKind::Patch)),
             Some(Role::Values) => Some(Ok(SourceKind::Values)),
-            Some(Role::Resource) => None,
+            Some(Role::Resource) | None => None,
         }
     }
 
     pub(super) fn into_referenced(self) -> HashSet<PathBuf> {
         self.referenced.into_keys().collect()
-    }
-
-    /// Recognizes by its name a patch that is commented out, or that another tool such as kubeadm applies.
-    fn is_unlisted_patch(&self, found: &FoundFile) -> bool {
-        let stem = found.path.file_stem().unwrap_or_default().to_string_lossy();
-        let is_named_patch = stem
-            .split(['-', '_', '.'])
-            .any(|word| word.eq_ignore_ascii_case("patch"));
-        found.directory.ends_with("patches")
-            || is_named_patch
-                && found
-                    .directory
-                    .ancestors()
-                    .any(|above| self.directories.contains(above))
     }
 
     /// Records the references of a file, and returns whether it is a kustomization.

@@ -1,8 +1,9 @@
 //! Finds, classifies and reads input files, on disk or in a commit.
 
+mod attributes;
 mod boundary;
 mod buffers;
-mod chainsaw;
+
 mod chart;
 mod decode;
 mod directory;
@@ -21,10 +22,10 @@ mod locator;
 mod path;
 mod project;
 mod project_files;
-mod purpose;
+
 mod read;
 mod scripts;
-mod superseded;
+
 mod upwards;
 mod walk;
 
@@ -36,6 +37,7 @@ use std::{
 
 use crate::{finding::Outcome, span::SourceId, yaml::Syntax};
 
+pub use attributes::{Attributes, generated_header};
 pub use boundary::{confine, confine_link, create_file};
 pub use buffers::Buffers;
 pub(crate) use decode::decode;
@@ -53,9 +55,9 @@ pub(crate) use locator::Locator;
 pub use path::{relative_path, shown};
 pub use project::Project;
 pub use project_files::ProjectFiles;
-pub use purpose::FilePurpose;
+
 pub use read::{Fault, InvalidBytes, MAX_BYTES, ReadError, read_file, read_text};
-pub use scripts::{ScriptUse, Scripts};
+pub use scripts::Scripts;
 pub use upwards::{absolute, is_within, nearest, resolved};
 
 /// The name of standard input, unless the user gives it another.
@@ -104,8 +106,7 @@ pub struct Source {
     pub is_chart_crd: bool,
     /// Whether the user wants its findings. Otherwise it is only context.
     pub is_requested: bool,
-    /// Whether it is meant for production.
-    pub purpose: FilePurpose,
+
     /// Its path in [`Discovery::project`]; `None` for standard input without a name.
     pub project_path: Option<Arc<str>>,
     medium: Medium,

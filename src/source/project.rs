@@ -108,6 +108,18 @@ impl Project {
             .map(shown)
     }
 
+    /// Whether it has no directory, as for standard input alone.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.boundaries.is_empty()
+    }
+
+    /// Returns the absolute path of a path in the project.
+    #[must_use]
+    pub fn absolute(&self, path: &str) -> PathBuf {
+        self.root.join(path)
+    }
+
     /// Returns a path in the project with its links resolved.
     #[must_use]
     pub fn canonical(&self, path: &str) -> Option<String> {

@@ -1,4 +1,4 @@
-//! Finds objects that the project creates without a manifest: with Terraform, Pulumi, Ansible, a script or a documented command.
+//! Finds objects that the project creates without a manifest: with Terraform, Pulumi, Ansible or a script.
 
 use std::path::{Path, PathBuf};
 
@@ -21,7 +21,6 @@ const EXTENSIONS: &[&str] = &[
     "js",
     "jsonnet",
     "libsonnet",
-    "md",
     "mk",
     "nix",
     "ps1",
@@ -61,75 +60,7 @@ pub struct Scripts {
     texts: Vec<String>,
 }
 
-/// What a script does with a file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum ScriptUse {
-    /// It writes the file.
-    Creates,
-    /// It embeds the file, or replaces text in it.
-    Completes,
-    /// It applies the file to a cluster for development.
-    Develops,
-}
-
 impl Scripts {
-    /// Returns what the scripts do with YAML files, each with the names of its directory and of the file.
-    #[must_use]
-    pub fn uses(&self) -> FxHashSet<(ScriptUse, String, String)> {
-        let (mut uses, mut searched) = (FxHashSet::default(), 0);
-        for script in self
-            .files
-            .iter()
-            .filter(|file| !has_extension(file, &["md"]))
-        {
-            let text = read(script).unwrap_or_default();
-            searched += text.len();
-            if searched > MAX_BYTES {
-                break;
-            }
-            let own = script
-                .parent()
-                .and_then(Path::file_name)
-                .unwrap_or_default()
-                .to_string_lossy();
-            let develops = script.ends_with("Tiltfile").then_some(ScriptUse::Develops);
-            for line in text
-                .lines()
-                .filter(|line| line.contains(".y") && !line.trim_start().starts_with('#'))
-            {
-                let words: Vec<_> = line
-                    .split([' ', '\t', '"', '\'', '(', ')'])
-                    .filter(|word| !word.is_empty())
-                    .collect();
-                // Without an output format, a dry run only validates the file.
-                let prints = line.contains("--dry-run=client") && line.contains(" -o");
-                let completes = prints
-                    || words.iter().any(|word| {
-                        matches!(*word, "//go:embed" | "envsubst" | "sed" | "templatefile")
-                    });
-                for pair in words
-                    .windows(2)
-                    .filter(|pair| has_extension(pair[1], &["yaml", "yml"]))
-                {
-                    let creates = matches!(pair[0], ">" | "-o" | "--output");
-                    let action = creates
-                        .then_some(ScriptUse::Creates)
-                        .or(completes.then_some(ScriptUse::Completes))
-                        .or(develops);
-                    let mut names = pair[1].rsplit('/').filter(|name| *name != ".");
-                    let (name, directory) = (
-                        names.next().unwrap_or_default(),
-                        names.next().unwrap_or(&own),
-                    );
-                    uses.extend(
-                        action.map(|action| (action, directory.to_owned(), name.to_owned())),
-                    );
-                }
-            }
-        }
-        uses
-    }
-
     /// Adds a regular file, if its name shows that it can create objects.
     pub(super) fn add_file(&mut self, path: &Path) {
         if has_extension(path, EXTENSIONS) || NAMES.iter().any(|name| path.ends_with(name)) {
@@ -180,14 +111,8 @@ impl Scripts {
     }
 }
 
-/// In documentation, only the commands count: prose also mentions names that are wrong.
 fn read(file: &Path) -> Option<String> {
-    let text = String::from_utf8(read_small(file)?).ok()?;
-    let is_prose = has_extension(file, &["md"])
-        && !text
-            .lines()
-            .any(|line| line.contains("kubectl") && line.contains(" create "));
-    (!is_prose).then_some(text)
+    String::from_utf8(read_small(file)?).ok()
 }
 
 fn created_by<'o>(

@@ -17,7 +17,6 @@ use super::{
     gitignore::{GIT, Rules, TrackedFiles, repository},
     kustomization::is_kustomization,
     path::{clean, has_extension, shown},
-    purpose::FilePurpose,
     scripts::Scripts,
 };
 use crate::finding::Outcome;
@@ -35,8 +34,6 @@ pub(super) struct FoundFile {
     pub(super) linked: bool,
     /// Whether the user wants its findings.
     pub(super) is_requested: bool,
-    /// Whether it is meant for production.
-    pub(super) purpose: FilePurpose,
 }
 
 /// A walk over several paths.
@@ -142,7 +139,6 @@ impl<'a> Walk<'a> {
             path: named.path,
             linked: named.linked,
             is_requested: true,
-            purpose: FilePurpose::default(),
         }
     }
 
@@ -192,7 +188,7 @@ impl<'a> Walk<'a> {
             path: path.to_owned(),
             linked: true,
             is_requested: true,
-            purpose: FilePurpose::default(),
+
             identity,
         };
         let target = self.files.canonicalize(path);
@@ -290,9 +286,7 @@ impl<'a> Walk<'a> {
             Kind::File => self.found.push(FoundFile {
                 identity: place,
                 directory,
-                purpose: FilePurpose::of(
-                    entry.path.strip_prefix(&tree.root).unwrap_or(&entry.path),
-                ),
+
                 path: entry.path,
                 linked: tree.linked,
                 is_requested: true,

@@ -6,8 +6,7 @@ use std::collections::BTreeMap;
 use super::area::{Area, Question};
 use super::set_survey::{Answer, Gap, NO_CLASS, SetSurvey};
 use super::verdict::{self, AreaCounts, Assessment};
-use crate::finding::{Finding, Report, Severity};
-use crate::report::{self, View};
+use crate::finding::{Finding, Hidden, Report, Severity};
 
 /// The report on one area.
 #[derive(Debug)]
@@ -48,6 +47,8 @@ pub struct HiddenCounts {
     pub possible: usize,
     /// Suppressed findings.
     pub silenced: usize,
+    /// Findings that do not matter in their files, such as those in samples.
+    pub not_production: usize,
 }
 
 impl<'r> RuleFindings<'r> {
@@ -92,6 +93,7 @@ impl HiddenCounts {
             (self.advice, "info"),
             (self.possible, "with low confidence"),
             (self.silenced, "suppressed"),
+            (self.not_production, "outside production"),
         ];
         let some = parts.into_iter().filter(|(count, _)| *count > 0);
         let words: Vec<_> = some
@@ -115,19 +117,16 @@ pub(super) fn area_reports<'r>(
     let mut hidden: BTreeMap<Area, HiddenCounts> = BTreeMap::new();
     for finding in &report.findings {
         let area = Area::of_rule(&finding.group, &finding.rule);
-        match View::default().hides(finding) {
+        let counts = hidden.entry(area).or_default();
+        match finding.hidden.as_deref() {
+            None if finding.severity == Severity::Info => counts.advice += 1,
             None => concerns
                 .entry((area, &finding.rule))
                 .or_default()
                 .push(finding),
-            Some(why) => {
-                let hidden = hidden.entry(area).or_default();
-                *match why {
-                    report::Hidden::Info => &mut hidden.advice,
-                    report::Hidden::Possible => &mut hidden.possible,
-                    report::Hidden::Suppressed => &mut hidden.silenced,
-                } += 1;
-            }
+            Some(Hidden::Possible) => counts.possible += 1,
+            Some(Hidden::Purpose(_)) => counts.not_production += 1,
+            Some(Hidden::Suppressed(_) | Hidden::Existing(_)) => counts.silenced += 1,
         }
     }
     let mut answers = answers(set_surveys);

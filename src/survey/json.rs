@@ -56,7 +56,7 @@ fn area(chapter: &AreaReport<'_>) -> Value {
         "questions": questions.collect::<Vec<_>>(),
         "concerns": chapter.concerns.iter().map(concern).collect::<Vec<_>>(),
         "unseen": gaps.collect::<Vec<_>>(),
-        "hidden": {"advice": hidden.advice, "possible": hidden.possible, "silenced": hidden.silenced},
+        "hidden": {"advice": hidden.advice, "possible": hidden.possible, "notProduction": hidden.not_production, "silenced": hidden.silenced},
     })
 }
 

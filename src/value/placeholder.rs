@@ -50,6 +50,14 @@ pub fn is_blank(text: &str) -> bool {
     is_unknown(text) || has_delimiters(text, "$(", ")") || is_braced(text) || words.any(is_variable)
 }
 
+/// Like [`is_blank`], for a file that is known to be a template. It also matches `$name`, `%(name)s` and `web-__NAME__`.
+#[must_use]
+pub fn might_be_marker(text: &str) -> bool {
+    let text = text.trim_matches(['"', '\'']);
+    !text.contains('\n')
+        && (text.contains(['$', '%', '<']) || text.contains("__") || is_blank(text))
+}
+
 /// Matches `{Your team}`, but not `{}` or `{"depth": 2}`.
 fn is_braced(text: &str) -> bool {
     let inner = text

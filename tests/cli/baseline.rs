@@ -23,7 +23,7 @@ spec:
         - name: log
           image: registry.example/log:latest
 ";
-const SELECTED: &str = "host-pid,image-tag-mutable,memory-limit-missing";
+const SELECTED: &str = "host-pid,image-tag-mutable,resources-missing";
 
 /// Creates a directory with these files and records a baseline.
 fn known(files: &[(&str, &str)]) -> TempDir {
@@ -88,8 +88,8 @@ const ALL: [&str; 5] = [
     "host-pid -",
     "image-tag-mutable log",
     "image-tag-mutable web",
-    "memory-limit-missing log",
-    "memory-limit-missing web",
+    "resources-missing log",
+    "resources-missing web",
 ];
 
 #[test]
@@ -147,8 +147,8 @@ fn a_finding_is_new_when_its_subject_changes() {
         "host-pid",
         "image-tag-mutable",
         "image-tag-mutable",
-        "memory-limit-missing",
-        "memory-limit-missing",
+        "resources-missing",
+        "resources-missing",
     ];
     edited("another object", object, &ALL, &gone);
     let second = |text: &str| {
@@ -170,12 +170,12 @@ fn a_container_is_followed_to_its_new_name() {
     );
     let another = "      containers:\n        - {name: new, image: \"registry.example/new:1.0\"}\n";
     let before = |text: &str| text.replace("      containers:\n", another);
-    edited("one before", before, &["memory-limit-missing new"], &[]);
+    edited("one before", before, &["resources-missing new"], &[]);
     let both = |text: &str| before(text).replace("name: log", "name: logs");
     edited(
         "one before, one renamed",
         both,
-        &["memory-limit-missing new"],
+        &["resources-missing new"],
         &[],
     );
 }
@@ -259,7 +259,7 @@ fn the_default_baseline_applies_automatically() {
         let typed = seaworthy().inside(disk.path().join(folder));
         typed.args(["check", "--select", SELECTED]).args(args).run()
     };
-    let count = "5 in the baseline";
+    let count = "5 baseline with 1 error";
     check("", &[]).exits(0).says(count);
     check("apps", &[]).exits(0).says(count);
     check("", &["--no-config"])
@@ -290,7 +290,7 @@ fn the_configured_path_is_relative_to_the_configuration() {
             .inside(disk.path().join("apps"))
             .args(["check", "..", "--format", "concise"])
     };
-    check().run().exits(0).says("1 in the baseline");
+    check().run().exits(0).says("1 baseline with 1 error");
     check()
         .args(["--show", "suppressed"])
         .run()

@@ -112,7 +112,7 @@ fn custom_rules_are_selected_configured_and_suppressed() {
     );
     fs::write(project.path().join("deploy/settings.yaml"), object).unwrap();
     let ran = check(&project, ["deploy", "--show", "suppressed"]);
-    ran.says("all know").says("1 suppressed");
+    ran.says("all know").says("1 hidden");
 }
 
 #[test]

@@ -121,14 +121,14 @@ fn full_draws_the_line() {
 
 #[test]
 fn a_pipe_is_concise_and_actions_are_annotated() {
-    let plain = seaworthy().check(["fixtures/shop/builder.yaml"]).run();
+    let plain = seaworthy().check(["fixtures/store/builder.yaml"]).run();
     let concise = seaworthy()
-        .check(["--format", "concise", "fixtures/shop/builder.yaml"])
+        .check(["--format", "concise", "fixtures/store/builder.yaml"])
         .run();
     assert_eq!(plain.stdout, concise.stdout);
     let actions = seaworthy()
         .env("GITHUB_ACTIONS", "true")
-        .check(["fixtures/shop/builder.yaml"])
+        .check(["fixtures/store/builder.yaml"])
         .run();
     actions.exits(1).says("::error ");
 }
@@ -139,7 +139,7 @@ fn reports_go_to_files_and_to_standard_output() {
     let file = |name: &str| out.path().join(name).display().to_string();
     let (json, sarif, text) = (file("out.json"), file("out.sarif"), file("out.txt"));
     let ran = seaworthy()
-        .check(["fixtures/shop", "--format", "concise", "--color", "always"])
+        .check(["fixtures/store", "--format", "concise", "--color", "always"])
         .args([
             "--output",
             &format!("json={json}"),
@@ -171,7 +171,7 @@ fn file_output_leaves_standard_output_empty() {
     let out = folder(&[]);
     let file = out.path().join("out.json").display().to_string();
     let ran = seaworthy()
-        .check(["fixtures/shop", "--output", &format!("json={file}")])
+        .check(["fixtures/store", "--output", &format!("json={file}")])
         .run();
     ran.exits(1);
     assert_eq!(ran.stdout, "");
@@ -181,7 +181,7 @@ fn file_output_leaves_standard_output_empty() {
 fn colours_follow_flag_and_environment() {
     let painted = |flags: &[&str], environment: &[(&str, &str)]| {
         let typed = seaworthy()
-            .check(["fixtures/shop/builder.yaml"])
+            .check(["fixtures/store/builder.yaml"])
             .args(flags);
         let typed = environment
             .iter()
@@ -209,7 +209,7 @@ fn info_is_counted_and_shown_on_request() {
                 "cpu-limit-missing",
                 "--format",
                 "full",
-                "fixtures/shop/web.yaml",
+                "fixtures/store/web.yaml",
             ])
             .args(flags)
             .run()
@@ -226,7 +226,7 @@ fn info_is_counted_and_shown_on_request() {
 #[test]
 fn statistics_count_by_rule() {
     seaworthy()
-        .check(["--statistics", "fixtures/shop"])
+        .check(["--statistics", "fixtures/store"])
         .run()
         .says("1  error    privileged-container");
 }
@@ -234,13 +234,13 @@ fn statistics_count_by_rule() {
 #[test]
 fn quiet_writes_findings_only() {
     let ran = seaworthy()
-        .check(["--quiet", "fixtures/shop/builder.yaml"])
+        .check(["--quiet", "fixtures/store/builder.yaml"])
         .run();
     ran.exits(1)
         .says("privileged-container")
         .keeps_quiet_about("linted");
     let sound = seaworthy()
-        .check(["--quiet", "fixtures/shop/checkout.yaml"])
+        .check(["--quiet", "fixtures/store/checkout.yaml"])
         .run();
     assert_eq!((sound.stdout.as_str(), sound.stderr.as_str()), ("", ""));
 }
@@ -248,14 +248,14 @@ fn quiet_writes_findings_only() {
 #[test]
 fn a_format_name_is_not_treated_as_a_file() {
     seaworthy()
-        .check(["--output", "markdown", "fixtures/shop"])
+        .check(["--output", "markdown", "fixtures/store"])
         .run()
         .exits(2)
         .complains("`markdown` is a format");
 }
 
 #[test]
-fn a_long_list_starts_with_errors_and_shows_copies_once() {
+fn a_long_list_starts_with_errors_and_folds_by_rule() {
     let pod = |name: &str, host_pid: bool| {
         format!(
             "---\napiVersion: v1\nkind: Pod\nmetadata: {{name: {name}}}\nspec: {{hostPID: {host_pid}, containers: [{{name: web, image: {name}/web}}]}}\n"
@@ -280,6 +280,7 @@ fn a_long_list_starts_with_errors_and_shows_copies_once() {
         "{}",
         ran.stdout
     );
-    ran.says("(same in b.yaml:5)").says("1 error, 10 warnings");
+    ran.says("… and 16 more like this in 3 files")
+        .says("1 error, 19 warnings");
     check().args(["--all"]).run().says("1 error, 19 warnings");
 }

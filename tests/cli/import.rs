@@ -52,6 +52,7 @@ fn kube_linter() {
             "  - root-filesystem-writable",
             "ignore:",
             "  - memory-limit-missing",
+            "  - resources-missing",
             "rules:",
             "  privileged-container: error",
             "  root-filesystem-writable: error",
@@ -434,7 +435,8 @@ fn a_first_configuration() {
         read.apply(&mut embedded::all().unwrap()).unwrap();
     }
     assert!(
-        written.contains("\nfail-on: warning\n") && written.contains("#   - \"vendor/**\""),
+        written.contains("\nfail-on: warning\n")
+            && written.contains("\n  vendored: [node_modules, "),
         "{written}"
     );
     init().exits(2).complains("`seaworthy.yaml` already exists");

@@ -165,17 +165,17 @@ fn the_order_and_number_of_the_paths_does_not_matter() {
             .run()
             .stdout
     };
-    let expected = check(&["fixtures/broken", "fixtures/live", "fixtures/shop"]);
+    let expected = check(&["fixtures/broken", "fixtures/live", "fixtures/store"]);
     assert_eq!(
-        check(&["fixtures/shop", "fixtures/live", "fixtures/broken"]),
+        check(&["fixtures/store", "fixtures/live", "fixtures/broken"]),
         expected
     );
     assert_eq!(
         check(&[
-            "fixtures/shop/",
+            "fixtures/store/",
             "./fixtures/live",
             "fixtures/broken",
-            "fixtures/shop"
+            "fixtures/store"
         ]),
         expected
     );
@@ -184,7 +184,7 @@ fn the_order_and_number_of_the_paths_does_not_matter() {
 #[test]
 fn the_current_directory_is_the_default() {
     let ran = seaworthy()
-        .inside("fixtures/shop")
+        .inside("fixtures/store")
         .check(["--format", "concise"])
         .run();
     ran.exits(1).says("builder.yaml:");
@@ -236,13 +236,13 @@ fn a_gitignore_is_honoured() {
 
 #[test]
 fn every_file_is_accounted_for() {
-    let folders = ["fixtures/shop", "fixtures/overlay", "fixtures/chart"];
+    let folders = ["fixtures/store", "fixtures/overlay", "fixtures/chart"];
     let ran = seaworthy()
         .check(["--show", "coverage"])
         .args(folders)
         .run();
     for entry in [
-        "fixtures/shop/config.yaml  2 objects",
+        "fixtures/store/config.yaml  2 objects",
         "other files: kustomization\n  fixtures/overlay/base/kustomization.yaml",
         "patch, checked with the objects that it changes\n  fixtures/overlay/production/limits.yaml",
         "chart values\n  fixtures/chart/values.yaml",
@@ -252,7 +252,7 @@ fn every_file_is_accounted_for() {
         ran.says(entry);
     }
     for folder in [
-        "fixtures/shop",
+        "fixtures/store",
         "fixtures/overlay/base",
         "fixtures/overlay/production",
     ] {

@@ -7,6 +7,7 @@
 
 mod baseline;
 mod custom_rules;
+mod fair_change;
 mod formats;
 mod import;
 mod input;
@@ -14,8 +15,10 @@ mod nested;
 mod overrides;
 mod pages;
 mod project;
+mod purposes;
 mod rendering;
 mod routes;
+mod same_answer;
 mod schemas;
 mod secrets;
 mod selection;

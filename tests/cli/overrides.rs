@@ -12,13 +12,13 @@ fn pod(name: &str, namespace: &str, label: &str) -> String {
     )
 }
 
-/// Checks two pods, in `own/` and `vendor/`, with these overrides.
+/// Checks two pods, in `own/` and `other/`, with these overrides.
 fn run(overrides: &str, more: &[&str]) -> Ran {
     let configuration = format!("overrides:\n{overrides}");
     let disk = folder(&[
         ("seaworthy.yaml", &configuration),
         ("own/pod.yaml", &pod("web-1", "shop", "web")),
-        ("vendor/pod.yaml", &pod("agent", "tools", "agent")),
+        ("other/pod.yaml", &pod("agent", "tools", "agent")),
     ]);
     let words = "host-pid,privileged-container,suppression-ineffective";
     let typed = seaworthy().inside(disk.path()).check(["--all"]);
@@ -46,23 +46,23 @@ const OWN: [&str; 3] = [
     "own/pod.yaml:15 error",
 ];
 const VENDOR: [&str; 3] = [
-    "vendor/pod.yaml:8 error",
-    "vendor/pod.yaml:12 error",
-    "vendor/pod.yaml:15 error",
+    "other/pod.yaml:8 error",
+    "other/pod.yaml:12 error",
+    "other/pod.yaml:15 error",
 ];
 
 #[test]
 fn every_override_condition() {
     assert_eq!(found(" []\n"), [OWN, VENDOR].concat());
     for place in [
-        "paths: [vendor/**]",
-        "paths: ['vendor']",
-        "paths: [vendor/*.yaml, nowhere]",
+        "paths: [other/**]",
+        "paths: ['other']",
+        "paths: [other/*.yaml, nowhere]",
         "name: agent",
         "name: [nobody, a*t]",
         "namespace: tools",
         "labels: {app: ag*}",
-        "kind: Pod\n    paths: [vendor/**]\n    namespace: '*'\n    name: '*'",
+        "kind: Pod\n    paths: [other/**]\n    namespace: '*'\n    name: '*'",
     ] {
         let off = format!("  - {place}\n    rules: {{security: off}}\n");
         assert_eq!(found(&off), OWN, "{place}");
@@ -86,7 +86,7 @@ fn a_container_is_not_its_pod() {
 
 #[test]
 fn later_overrides_and_cases_take_precedence() {
-    let levels = "  - paths: [vendor/**]\n    rules: {security: warning, host-pid: error}\n  - name: agent\n    container: exporter\n    rules: {privileged-container: error}\n";
+    let levels = "  - paths: [other/**]\n    rules: {security: warning, host-pid: error}\n  - name: agent\n    container: exporter\n    rules: {privileged-container: error}\n";
     assert_eq!(
         found(levels),
         [
@@ -94,7 +94,7 @@ fn later_overrides_and_cases_take_precedence() {
             OWN[1],
             OWN[2],
             VENDOR[0],
-            "vendor/pod.yaml:12 warning",
+            "other/pod.yaml:12 warning",
             VENDOR[2]
         ]
     );
@@ -102,11 +102,11 @@ fn later_overrides_and_cases_take_precedence() {
 
 #[test]
 fn ignored_findings_keep_their_reason_and_location() {
-    let ignore = "  - paths: [vendor/**]\n    ignore:\n      - rules: [host-pid, privileged-container]\n        reason: not ours\n        until: 9999-12-31\n";
+    let ignore = "  - paths: [other/**]\n    ignore:\n      - rules: [host-pid, privileged-container]\n        reason: not ours\n        until: 9999-12-31\n";
     assert_eq!(found(ignore), OWN);
     run(ignore, &[])
         .exits(1)
-        .says("3 errors (hidden: 3 suppressed; use --show suppressed)");
+        .says("3 errors (hidden: 3 suppressed with 3 errors; use --show suppressed)");
     run(ignore, &["--show", "suppressed"])
         .exits(1)
         .says("suppressed in seaworthy.yaml:4: not ours");
@@ -155,7 +155,7 @@ fn ineffective_ignore_entries_are_reported() {
 fn overrides_change_parameters() {
     let allowed = |list: &str| format!("image-registry-not-allowed: {{allowed: [{list}]}}");
     let configuration = format!(
-        "rules: {{{}}}\noverrides:\n  - paths: [vendor]\n    rules: {{{}}}\n  - paths: [vendor]\n    container: exporter\n    rules: {{{}}}\n",
+        "rules: {{{}}}\noverrides:\n  - paths: [other]\n    rules: {{{}}}\n  - paths: [other]\n    container: exporter\n    rules: {{{}}}\n",
         allowed("docker.io"),
         allowed("ghcr.io"),
         allowed("docker.io, quay.io"),
@@ -163,7 +163,7 @@ fn overrides_change_parameters() {
     let disk = folder(&[
         ("seaworthy.yaml", &configuration),
         ("own/pod.yaml", &pod("web-1", "shop", "web")),
-        ("vendor/pod.yaml", &pod("agent", "tools", "agent")),
+        ("other/pod.yaml", &pod("agent", "tools", "agent")),
     ]);
     let typed = seaworthy()
         .inside(disk.path())
@@ -171,7 +171,7 @@ fn overrides_change_parameters() {
     let ran = typed.args(["--select", "image-registry-not-allowed"]).run();
     assert_eq!(
         ran.stdout.trim_end(),
-        "vendor/pod.yaml:11:14: error image-registry-not-allowed image `docker.io/library/a` is not from an allowed registry"
+        "other/pod.yaml:11:14: error image-registry-not-allowed image `docker.io/library/a` is not from an allowed registry"
     );
 }
 
@@ -225,7 +225,7 @@ fn piped_output_is_overridden_by_label() {
     for (place, code) in [
         (chart, 0),
         ("paths: ['**']", 0),
-        ("paths: [vendor/**]", 1),
+        ("paths: [other/**]", 1),
         ("labels: {app: web}", 1),
     ] {
         let configuration = format!(

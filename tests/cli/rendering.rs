@@ -116,7 +116,7 @@ fn a_patch_is_blamed_for_what_it_sets_and_for_what_it_removes() {
     ];
     assert_eq!(places(&files, "host-pid"), ["north/change.yaml:7:16"]);
     assert_eq!(
-        places(&files, "memory-limit-missing"),
+        places(&files, "resources-missing"),
         ["north/change.yaml:10:11"]
     );
     assert_eq!(places(&files, "probe-missing"), ["base/web.yaml:10:11"]);

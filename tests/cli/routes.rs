@@ -98,7 +98,7 @@ fn every_suppression_in_every_format() {
         for (format, text) in texts {
             assert!(!text.contains(MESSAGE), "{format} says it: {name}\n{text}");
         }
-        let (texts, code) = reports(disk.path(), &["--show", "suppressed"]);
+        let (texts, code) = reports(disk.path(), &["--show", "suppressed,baseline"]);
         assert_eq!(code, Some(0), "{name}");
         for (format, text) in texts {
             // These formats cannot represent suppressed findings.

@@ -136,7 +136,7 @@ fn an_invalid_location_exits_2() {
         ("fixtures/{{.Knd}}.json", "unknown variable `Knd`"),
     ] {
         let ran = seaworthy()
-            .check(["--schema-location", location, "fixtures/shop"])
+            .check(["--schema-location", location, "fixtures/store"])
             .run();
         ran.exits(2).complains(why);
     }

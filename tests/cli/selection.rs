@@ -5,7 +5,7 @@ use crate::seaworthy;
 /// Returns the rules that report findings in the shop with these flags.
 fn found<const N: usize>(flags: [&str; N]) -> Vec<String> {
     let ran = seaworthy()
-        .check(["--format", "json", "--show", "info", "fixtures/shop"])
+        .check(["--format", "json", "--show", "info", "fixtures/store"])
         .args(flags)
         .run();
     ran.rules_found()
@@ -112,7 +112,7 @@ fn syntax_errors_are_reported_regardless_of_selection() {
 
 #[test]
 fn an_unknown_name_is_rejected_with_a_suggestion() {
-    let check = |flag, word| seaworthy().check([flag, word, "fixtures/shop"]).run();
+    let check = |flag, word| seaworthy().check([flag, word, "fixtures/store"]).run();
     check("--select", "privileged-containr")
         .exits(2)
         .complains("did you mean `privileged-container`?");
@@ -173,7 +173,7 @@ fn select_adds_to_a_profile() {
 #[test]
 fn an_unknown_profile_exits_2_with_a_suggestion() {
     let ran = seaworthy()
-        .check(["--profile", "kube-lint", "fixtures/shop"])
+        .check(["--profile", "kube-lint", "fixtures/store"])
         .run();
     ran.exits(2)
         .complains("unknown profile `kube-lint`; did you mean `kube-linter`?");

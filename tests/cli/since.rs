@@ -10,11 +10,11 @@ use crate::seaworthy;
 use crate::shell::Ran;
 
 /// A repository, and its work tree.
-struct Repository(TempDir);
+pub(crate) struct Repository(TempDir);
 
 impl Repository {
     /// With one commit, which has these files.
-    fn of(files: &[(&str, &str)]) -> Self {
+    pub(crate) fn of(files: &[(&str, &str)]) -> Self {
         let repository = Self::new();
         repository.write(files);
         repository.commit("first");
@@ -32,11 +32,11 @@ impl Repository {
         repository
     }
 
-    fn path(&self) -> &Path {
+    pub(crate) fn path(&self) -> &Path {
         self.0.path()
     }
 
-    fn write(&self, files: &[(&str, &str)]) {
+    pub(crate) fn write(&self, files: &[(&str, &str)]) {
         for (name, text) in files {
             let path = self.path().join(name);
             fs::create_dir_all(path.parent().unwrap()).unwrap();
@@ -44,30 +44,30 @@ impl Repository {
         }
     }
 
-    fn edit(&self, name: &str, from: &str, to: &str) {
+    pub(crate) fn edit(&self, name: &str, from: &str, to: &str) {
         let path = self.path().join(name);
         let text = fs::read_to_string(&path).unwrap();
         assert!(text.contains(from), "`{from}` is not in {name}");
         fs::write(path, text.replace(from, to)).unwrap();
     }
 
-    fn commit(&self, message: &str) {
+    pub(crate) fn commit(&self, message: &str) {
         self.git(&["add", "--all"]);
         self.git(&["commit", "--quiet", "--allow-empty", "--message", message]);
     }
 
     #[track_caller]
-    fn git(&self, args: &[&str]) -> String {
+    pub(crate) fn git(&self, args: &[&str]) -> String {
         git(self.path(), args)
     }
 
     /// `check` in the work tree.
-    fn check(&self, args: &[&str]) -> Ran {
+    pub(crate) fn check(&self, args: &[&str]) -> Ran {
         check(self.path(), args, &[])
     }
 
     /// The same, as pre-commit does it.
-    fn hook(&self) -> Ran {
+    pub(crate) fn hook(&self) -> Ran {
         check(self.path(), &["--since", "HEAD"], &[("PRE_COMMIT", "1")])
     }
 }
@@ -104,10 +104,10 @@ fn git(folder: &Path, args: &[&str]) -> String {
 }
 
 fn check(folder: &Path, args: &[&str], env: &[(&str, &str)]) -> Ran {
-    let mut typed = seaworthy()
-        .args(["check"])
-        .args(args)
-        .args(["--format", "concise"]);
+    let format = ["--format", "concise"]
+        .into_iter()
+        .filter(|_| !args.contains(&"--format"));
+    let mut typed = seaworthy().args(["check"]).args(args).args(format);
     typed.0.env_remove("PRE_COMMIT");
     for (name, value) in env {
         typed.0.env(name, value);
@@ -214,7 +214,11 @@ fn existing_findings_are_not_reported() {
     let ran = tools.check(&["--since", "HEAD"]);
     ran.exits(0)
         .keeps_quiet_about(PID)
-        .complains("already existed at `HEAD`");
+        .says("existing with 1 error");
+    tools
+        .check(&["--since", "HEAD", "--show", "existing"])
+        .exits(0)
+        .says("hidden: existing, because it existed at `HEAD`");
     tools.edit(
         "tool.yaml",
         "  hostPID: true\n",

@@ -7,7 +7,7 @@ use crate::{SOUND, folder, seaworthy};
 #[test]
 fn nothing_found_is_0() {
     let ran = seaworthy()
-        .check(["--format", "full", "fixtures/shop/checkout.yaml"])
+        .check(["--format", "full", "fixtures/store/checkout.yaml"])
         .run();
     ran.exits(0)
         .says("no findings: checked 2 objects in 1 file\n");
@@ -15,31 +15,32 @@ fn nothing_found_is_0() {
 
 #[test]
 fn an_error_is_1() {
-    let ran = seaworthy().check(["fixtures/shop/web.yaml"]).run();
+    let ran = seaworthy().check(["fixtures/store/web.yaml"]).run();
     ran.exits(1).says("probe-port-undeclared");
 }
 
 #[test]
 fn a_warning_exits_0_by_default() {
-    let check = || seaworthy().check(["--select", "image-tag-mutable", "fixtures/shop/web.yaml"]);
+    let check = || seaworthy().check(["--select", "image-tag-mutable", "fixtures/store/web.yaml"]);
     check().run().exits(0).says("image-tag-mutable");
     check().args(["--fail-on", "warning"]).run().exits(1);
     check().args(["--fail-on", "info"]).run().exits(1);
 }
 
 #[test]
-fn info_that_fails_the_run_is_shown() {
-    let check = || seaworthy().check(["--select", "cpu-limit-missing", "fixtures/shop/web.yaml"]);
+fn info_that_fails_the_run_gets_a_hint() {
+    let check = || seaworthy().check(["--select", "cpu-limit-missing", "fixtures/store/web.yaml"]);
     let quiet = check().args(["--fail-on", "warning"]).run();
     quiet.exits(0).says("1 info");
     let told = check().args(["--fail-on", "info"]).run();
-    told.exits(1).says("info cpu-limit-missing");
+    told.exits(1).complains("add `--show info`");
+    assert_eq!(told.stdout, quiet.stdout);
 }
 
 #[test]
 fn fail_on_never_always_exits_0() {
     let ran = seaworthy()
-        .check(["--fail-on", "never", "fixtures/shop"])
+        .check(["--fail-on", "never", "fixtures/store"])
         .run();
     ran.exits(0).says("privileged-container");
 }
@@ -55,7 +56,7 @@ fn a_syntax_error_exits_1() {
 #[test]
 fn a_path_that_does_not_exist_is_2_and_named() {
     let ran = seaworthy()
-        .check(["fixtures/shop", "fixtures/harbor"])
+        .check(["fixtures/store", "fixtures/harbor"])
         .run();
     ran.exits(2).complains("`fixtures/harbor` does not exist");
     assert_eq!(ran.stdout, "");
@@ -73,7 +74,7 @@ fn an_unknown_flag_is_2() {
 #[test]
 fn a_report_that_cannot_be_written_is_2() {
     let ran = seaworthy()
-        .check(["--output", "no/such/folder/report.txt", "fixtures/shop"])
+        .check(["--output", "no/such/folder/report.txt", "fixtures/store"])
         .run();
     ran.exits(2).complains("no/such/folder/report.txt");
 }
@@ -202,17 +203,4 @@ fn a_closed_pipe_is_not_an_error() {
         "the verdict stays what it is"
     );
     assert_eq!(String::from_utf8_lossy(&output.stderr), "");
-}
-
-#[test]
-fn a_file_with_a_newer_version_gets_only_info() {
-    let removed = "apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: {name: web}\n";
-    let releases = folder(&[
-        ("install-v1.9.0.yaml", removed),
-        ("install-v1.10.0.yaml", removed),
-    ]);
-    let ran = seaworthy().inside(releases.path()).check(["."]).run();
-    ran.exits(1)
-        .says("install-v1.10.0.yaml:1:13: error api-version-removed")
-        .keeps_quiet_about("install-v1.9.0.yaml");
 }

@@ -98,7 +98,7 @@ fn an_invalid_version_exits_2() {
         ("1.0..1.60000", "version range `1.0..1.60000` is too wide"),
     ] {
         let ran = seaworthy()
-            .check(["--kubernetes-version", version, "fixtures/shop"])
+            .check(["--kubernetes-version", version, "fixtures/store"])
             .run();
         ran.exits(2).complains(why);
     }

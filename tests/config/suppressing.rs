@@ -12,7 +12,7 @@ use seaworthy::config::{Configuration, Policy};
 use seaworthy::finding::Finding;
 use seaworthy::lint::{Input, Linter};
 use seaworthy::rule::Rule;
-use seaworthy::source::{FilePurpose, SourceKind};
+use seaworthy::source::SourceKind;
 
 use crate::options;
 
@@ -78,7 +78,7 @@ fn lint(text: &str, configuration: &str) -> Vec<Finding> {
     let input = Input {
         path: "a.yaml".into(),
         kind: SourceKind::Manifest,
-        purpose: FilePurpose::default(),
+        purpose: Default::default(),
         syntax: seaworthy::yaml::Syntax::Yaml,
         text: Ok(text.into()),
     };
@@ -126,6 +126,16 @@ fn all_parts(found: &[Finding]) -> Vec<impl PartialEq + std::fmt::Debug> {
     found.iter().map(parts).collect()
 }
 
+/// Whether an ID names the rule of a finding. `resources-missing` also has the IDs of the rules that it combines.
+fn is_called(finding: &Finding, id: &str) -> bool {
+    let combined = [
+        "cpu-request-missing",
+        "memory-limit-missing",
+        "memory-request-missing",
+    ];
+    *finding.rule == *id || *finding.rule == *"resources-missing" && combined.contains(&id)
+}
+
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(32))]
 
@@ -141,7 +151,7 @@ proptest! {
         prop_assert_eq!(all_parts(&before), all_parts(&after));
         for finding in &after {
             let is_meant = finding.rule == rule && finding.place.start.line == line;
-            prop_assert_eq!(finding.suppressed.is_some(), is_meant, "{} in line {}", finding.rule, finding.place.start.line);
+            prop_assert_eq!(finding.suppression().is_some(), is_meant, "{} in line {}", finding.rule, finding.place.start.line);
         }
     }
 
@@ -175,7 +185,7 @@ proptest! {
                 (Some("c*"), own) => own.is_some(),
                 (Some(name), own) => own == Some(name),
             };
-            prop_assert_eq!(finding.suppressed.is_some(), finding.rule == rule && is_named && is_in, "{:?}", parts(finding));
+            prop_assert_eq!(finding.suppression().is_some(), is_called(finding, &rule) && is_named && is_in, "{:?}", parts(finding));
         }
     }
 
@@ -185,10 +195,10 @@ proptest! {
         prop_assume!(!before.is_empty());
         let rule = before[chosen.index(before.len())].rule.clone();
         let after = lint(&text, &format!("overrides: [{{kind: Deployment, rules: {{{rule}: off}}}}]\n"));
-        before.retain(|finding| finding.rule != rule || finding.object.is_none());
+        before.retain(|finding| !is_called(finding, &rule) || finding.object.is_none());
         // A general rule takes over when the specific rule is off.
-        let general = RULES.iter().find(|own| own.id == rule).map(|own| own.file.silences.clone());
-        let is_general = |finding: &Finding| general.iter().flatten().any(|id| **id == *finding.rule);
+        let general: Vec<_> = RULES.iter().filter(|own| own.id == rule || own.file.formerly.iter().any(|id| **id == *rule)).map(|own| &own.file.silences).collect();
+        let is_general = |finding: &Finding| general.iter().copied().flatten().any(|id| **id == *finding.rule);
         let yields = |finding: &Finding| RULES.iter().any(|own| own.id == finding.rule && own.file.yields_to.iter().any(|id| **id == *rule));
         let after: Vec<_> = after.into_iter().filter(|finding| !is_general(finding) && !yields(finding)).collect();
         before.retain(|finding| !is_general(finding) && !yields(finding));

@@ -1,7 +1,7 @@
 //! One line that is hard to count in, through every format. The columns are counted by hand.
 
 use seaworthy::{
-    finding::{Coverage, Entry, Outcome, Report, Suppression, SuppressionKind},
+    finding::{Coverage, Entry, Hidden, Outcome, Report, Suppression, SuppressionKind},
     report::{Format, View},
 };
 use serde_json::Value;
@@ -186,12 +186,12 @@ fn gitlab_has_each_fingerprint_once() {
 fn results_cover_every_input() {
     let mut silenced = report();
     let place = silenced.findings[0].place.clone();
-    silenced.findings[0].suppressed = Some(Box::new(Suppression {
+    silenced.findings[0].hidden = Some(Box::new(Hidden::Suppressed(Suppression {
         peer: None,
         kind: SuppressionKind::InSource,
         place,
         reason: "built by hand".to_owned(),
-    }));
+    })));
     let others: [Entry; 3] = [
         entry("b.yaml", Outcome::Linted, 1, ""),
         entry("c", Outcome::NotUnderstood, 0, "a Helm chart"),

@@ -20,7 +20,7 @@ fn shows_everything_in_color_with_links() {
     let view = View {
         color: true,
         hyperlinks: true,
-        show_coverage: true,
+        show: vec![seaworthy::report::Show::Coverage],
         statistics: true,
         ..everything()
     };
@@ -141,7 +141,7 @@ fn says_how_many_of_a_topic_are_left_out() {
         text.contains("\n        and 5 more (--all shows them)\n"),
         "{text}"
     );
-    assert!(text.contains("\n1 warning\n"), "{text}");
+    assert!(text.contains("\n12 warnings\n"), "{text}");
 }
 
 #[test]
@@ -270,7 +270,7 @@ fn groups_inputs_with_the_same_help() {
         ..Report::default()
     };
     let view = View {
-        show_coverage: true,
+        show: vec![seaworthy::report::Show::Coverage],
         ..View::default()
     };
     assert_eq!(
@@ -286,11 +286,11 @@ fn a_clean_run_mentions_hidden_findings() {
     let mut report = sample();
     report
         .findings
-        .retain(|finding| View::default().hides(finding).is_some());
+        .retain(|finding| !View::default().writes(finding));
     report.coverage.entries.pop();
     assert_eq!(
         text(Format::Full, &report, &View::default()),
-        "no findings: checked 2 objects in 2 files (hidden: 1 info, 1 possible, 1 suppressed; use --show info,possible,suppressed)\n"
+        "no findings: checked 2 objects in 2 files (hidden: 1 info, 1 suppressed, 1 possible; use --show all)\n"
     );
 }
 

@@ -98,7 +98,7 @@ proptest! {
 
     #[test]
     fn every_format_writes_every_report(report in any_report(), width in 0_usize..300, color: bool) {
-        let view = View { color, width, hyperlinks: color, show_coverage: true, statistics: true, all: true, ..View::default() };
+        let view = View { color, width, hyperlinks: color, show: vec![seaworthy::report::Show::Coverage], statistics: true, all: true, ..View::default() };
         for format in Format::ALL {
             let text = text(*format, &report, &view);
             let rows = report.findings.len();

@@ -4,11 +4,11 @@ use std::{ops::Range, sync::Arc};
 
 use seaworthy::{
     finding::{
-        Applicability, Confidence, Coverage, Edit, Entry, Excerpt, Finding, Fix, ObjectName,
-        Outcome, Position, Related, Report, ResolvedLocation, RuleInfo, Severity, Suppression,
-        SuppressionKind,
+        Applicability, Confidence, Coverage, Edit, Entry, Excerpt, Facts, Finding, Fix, Hidden,
+        ObjectName, Outcome, Position, Related, Report, ResolvedLocation, RuleInfo, Severity,
+        Suppression, SuppressionKind,
     },
-    report::{Format, View, write},
+    report::{Format, Show, View, write},
 };
 
 pub(crate) const WEB: &str = "apiVersion: apps/v1
@@ -39,9 +39,7 @@ pub(crate) fn text(format: Format, report: &Report, view: &View) -> String {
 /// Everything that is hidden by default, shown.
 pub(crate) fn everything() -> View {
     View {
-        show_info: true,
-        show_suppressed: true,
-        show_possible: true,
+        show: vec![Show::All],
         ..View::default()
     }
 }
@@ -108,7 +106,8 @@ pub(crate) fn finding(rule: &str, message: &str, place: ResolvedLocation) -> Fin
         only_in: Vec::new(),
         topic: None,
         fix: None,
-        suppressed: None,
+        hidden: None,
+        facts: Facts::default(),
     }
 }
 
@@ -200,7 +199,7 @@ pub(crate) fn sample() -> Report {
                     applicability: Applicability::Unsafe,
                     edits: vec![Edit { location: place(web, WEB, "latest"), text: "1.4.2".to_owned() }],
                 })),
-                suppressed: Some(Box::new(Suppression { place: place(web, WEB, "kind"), reason: "built by hand".to_owned(), peer: None, kind: SuppressionKind::InSource })),
+                hidden: Some(Box::new(Hidden::Suppressed(Suppression { place: place(web, WEB, "kind"), reason: "built by hand".to_owned(), peer: None, kind: SuppressionKind::InSource }))),
                 ..finding("image-tag-mutable", "image `registry.example/app:latest` may change under its name", place(web, WEB, "registry.example/app:latest"))
             },
             Finding {
@@ -211,6 +210,7 @@ pub(crate) fn sample() -> Report {
             },
             Finding {
                 confidence: Confidence::Possible,
+                hidden: Some(Box::new(Hidden::Possible)),
                 group: "secrets".into(),
                 pointer: "/spec/template/spec/containers/0/env/0/value".to_owned(),
                 object: deployment,

@@ -43,7 +43,11 @@ impl<'t> Unpinned<'t> {
     fn report(self, context: &SetContext<'_, 't>, index: usize) {
         context
             .report((index, self.mark), self.message)
-            .case(self.case)
+            .case(if context.is_undeployed {
+                "not-deployed"
+            } else {
+                self.case
+            })
             .info_if(self.is_minor);
     }
 }
@@ -108,7 +112,7 @@ fn evaluate<'t>(
         case,
         mark: Anchor::Value(node),
         message,
-        is_minor: matches!(version(&text), Version::Compatible),
+        is_minor: matches!(version(&text), Version::Compatible) || text.starts_with('>'),
     })
 }
 

@@ -45,7 +45,7 @@ pub(crate) fn check(context: &ObjectContext) {
                 let name = &secret.name;
                 let message =
                     format!("`{key}` of Secret `{name}` is a well-known default password");
-                context.report(Anchor::Key(value), message);
+                context.report(Anchor::Value(value), message);
             }
         }
     }

@@ -22,12 +22,13 @@ pub(crate) fn check(context: &ContainerContext) {
     } else if let Some((service, label)) = service_of(context) {
         // A bare pod has no rollouts, so only its startup is affected.
         let is_bare = context.object.is("", "Pod");
+        let has_no_pods = context.object.root.has_text("/spec/replicas", "0");
         let message =
             format!("container `{name}` serves Service `{service}` but has no readiness probe");
         context
             .report(mark, message)
             .case(is_bare.then_some("bare-pod"))
-            .info_if(is_only_pod(context))
+            .info_if(has_no_pods || is_only_pod(context) && container.is_filled("livenessProbe"))
             .labels([label]);
     } else if !needs_no_probe(container) && !has_services(context, context.workload) {
         let message = format!("container `{name}` has no readiness probe");

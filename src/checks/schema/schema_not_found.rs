@@ -29,7 +29,12 @@ pub(crate) fn check(context: &ObjectContext) {
     let is_unknown = [&object.api_version, &object.kind]
         .iter()
         .any(|text| placeholder::is_unknown(text));
-    if is_unknown || context.is_described(object) || has_ended(object) {
+    // kustomize and kpt read such an object themselves.
+    let is_local = object
+        .annotation("config.kubernetes.io/local-config")
+        .as_deref()
+        == Some("true");
+    if is_unknown || is_local || context.is_described(object) || has_ended(object) {
         return;
     }
     match &*context.json_schema(object) {

@@ -27,6 +27,7 @@ const UNUSED: &[&str] = &[
     "notused",
     "sk-no-key",
     "unused",
+    "user_provided",
 ];
 
 /// Types of a field, in schemas that are kept in a ConfigMap.
@@ -88,7 +89,9 @@ const FILE_ENDINGS: &[&str] = &[".crt", ".json", ".key", ".p12", ".pem", ".txt"]
 
 /// Whether the text is a password that attackers try first. In a configuration file, these can be types or numbers.
 pub(super) fn is_first_guess(name: &str, text: &str) -> bool {
-    let guesses = ["1234", "12345", "123456", "12345678", "password", "secret"];
+    let guesses = [
+        "1234", "12345", "123456", "12345678", "admin", "guest", "password", "root", "secret",
+    ];
     guesses.contains(&text) && name.to_ascii_lowercase().contains("pass")
 }
 

@@ -20,7 +20,14 @@ pub(crate) fn check(context: &ObjectContext) {
             && names::is_secret(&key)
             && !is_allowed(context, &key);
         if is_guessable || is_secret(context, &key, &text) {
-            violation(context, Anchor::Value(entry), &key);
+            // An address can consist of several values of a chart, and only one of them is the secret.
+            let password = literal::password_in_url(&text).and_then(|password| {
+                Some((raw.find(&format!(":{password}@"))? + 1, password.len()))
+            });
+            let mark = password.map_or(Anchor::Value(entry), |(at, len)| {
+                Anchor::part(entry, Some(at), len)
+            });
+            violation(context, mark, &key);
         } else if let Some((case, what)) = possibly(context, &key, &text) {
             let name = context.name();
             let message = format!("`{key}` of ConfigMap `{name}` {what}");

@@ -82,7 +82,9 @@ fn open_value<'t>(secret: &Object<'t>, is_strict: bool) -> Option<(String, Node<
         let is_open = !placeholder::is_unknown(&written) && !placeholder::is_unknown(&text);
         let is_secret =
             names::is_secret(&key) && literal::is_secret(&text) || shape::find(&text).is_some();
-        (is_open && is_secret && (is_strict || is_generated(&text))).then_some((key, value))
+        let is_guessable = names::is_secret(&key) && literal::is_first_guess(&key, &text);
+        (is_open && (is_guessable || is_secret && (is_strict || is_generated(&text))))
+            .then_some((key, value))
     })
 }
 

@@ -3,22 +3,24 @@
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
-use super::Entry;
 use super::key::FindingKey;
-use crate::finding::{Finding, Suppression, SuppressionKind};
 
-/// Suppresses one finding per entry and returns the unused entries.
+/// Pairs each new key with one old key at most, and returns the index of that key. `None` takes no part.
 ///
 /// Exact matches come first, then moved objects, then renamed containers.
-pub(super) fn suppress_matching<'e>(
-    entries: &'e [Entry],
-    mut new: Vec<(FindingKey, &mut Finding)>,
-) -> Vec<&'e Entry> {
-    let mut left: Vec<_> = entries.iter().map(Some).collect();
-    suppress_equal(&mut left, &mut new, FindingKey::clone);
-    suppress_equal(&mut left, &mut new, without_path);
-    let renamed = renamed_containers(&left, &new);
-    suppress_equal(&mut left, &mut new, |known| {
+pub(super) fn pair(
+    old: Vec<Option<FindingKey>>,
+    new: Vec<Option<FindingKey>>,
+) -> Vec<Option<usize>> {
+    let mut pairing = Pairing {
+        found: vec![None; new.len()],
+        old,
+        new,
+    };
+    pairing.pair_equal(FindingKey::clone);
+    pairing.pair_equal(without_path);
+    let renamed = renamed_containers(&pairing.old, &pairing.new);
+    pairing.pair_equal(|known| {
         let container = known.container.clone();
         let name = container.map(|name| (known.object.clone(), name));
         let renamed = name.and_then(|name| renamed.get(&name).cloned());
@@ -27,35 +29,33 @@ pub(super) fn suppress_matching<'e>(
             ..without_path(known)
         }
     });
-    left.into_iter().flatten().collect()
+    pairing.found
 }
 
-/// Suppresses each finding that matches an entry, and removes both from the lists.
-fn suppress_equal(
-    left: &mut [Option<&Entry>],
-    new: &mut Vec<(FindingKey, &mut Finding)>,
-    alike: impl Fn(&FindingKey) -> FindingKey,
-) {
-    let mut open: HashMap<FindingKey, Vec<usize>> = HashMap::new();
-    for (index, entry) in left.iter().enumerate().rev() {
-        if let Some(entry) = entry {
-            open.entry(alike(&entry.known)).or_default().push(index);
+/// The keys that are not paired yet, and the pairs so far.
+struct Pairing {
+    old: Vec<Option<FindingKey>>,
+    new: Vec<Option<FindingKey>>,
+    found: Vec<Option<usize>>,
+}
+
+impl Pairing {
+    fn pair_equal(&mut self, alike: impl Fn(&FindingKey) -> FindingKey) {
+        let mut open: HashMap<FindingKey, Vec<usize>> = HashMap::new();
+        for (index, key) in self.old.iter().enumerate().rev() {
+            if let Some(key) = key {
+                open.entry(alike(key)).or_default().push(index);
+            }
+        }
+        for (key, found) in self.new.iter_mut().zip(&mut self.found) {
+            if let Some(index) = key
+                .as_ref()
+                .and_then(|key| open.get_mut(&alike(key))?.pop())
+            {
+                (*key, self.old[index], *found) = (None, None, Some(index));
+            }
         }
     }
-    new.retain_mut(|(known, finding)| {
-        let index = open.get_mut(&alike(known)).and_then(Vec::pop);
-        let Some(entry) = index.and_then(|index| left[index].take()) else {
-            return true;
-        };
-        let by_baseline = |place| Suppression {
-            place,
-            reason: String::new(),
-            peer: None,
-            kind: SuppressionKind::Baseline,
-        };
-        finding.suppressed = entry.place.clone().map(by_baseline).map(Box::new);
-        false
-    });
 }
 
 /// Drops the path, unless the finding has no object to identify it.
@@ -76,12 +76,12 @@ type Container = (Option<Arc<str>>, Arc<str>);
 
 /// Maps old container names to new ones. A container counts as renamed if it has exactly the same findings.
 fn renamed_containers(
-    left: &[Option<&Entry>],
-    new: &[(FindingKey, &mut Finding)],
+    old: &[Option<FindingKey>],
+    new: &[Option<FindingKey>],
 ) -> HashMap<Container, Arc<str>> {
-    let mut fresh = by_container(new.iter().map(|(known, _)| known));
+    let mut fresh = by_container(new.iter().flatten());
     let mut renamed = HashMap::new();
-    for (old, findings) in by_container(left.iter().flatten().map(|entry| &entry.known)) {
+    for (old, findings) in by_container(old.iter().flatten()) {
         let mut alike = fresh.iter().filter(|(_, own)| **own == findings);
         let same = alike.find(|(container, _)| container.0 == old.0);
         if let Some(container) = same.map(|(container, _)| container.clone()) {

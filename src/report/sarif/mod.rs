@@ -31,7 +31,7 @@ const UNREAD: (&str, Option<&str>) = ("yaml-syntax-error", Some("unreadable"));
 pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
     let findings = report.findings.iter().zip(fingerprints(report));
     let mut findings: Vec<_> = findings
-        .filter(|(finding, _)| view.hides(finding).is_none())
+        .filter(|(finding, _)| view.writes(finding))
         .collect();
     if findings.len() > MAX_RESULTS {
         findings.sort_by_key(|(finding, _)| Reverse(finding.severity));

@@ -30,10 +30,18 @@ pub(super) fn result(finding: &Finding, fingerprint: &str, report: &Report) -> V
     primary["logicalLocations"] = Value::from_iter(logical(finding));
     let line_hashes = report.line_hashes.get(&finding.place.path);
     let applicable_fix = finding.fix.as_deref().filter(|fix| !fix.edits.is_empty());
+    let hidden = finding
+        .hidden
+        .as_deref()
+        .filter(|_| finding.suppression().is_none());
+    let properties = without_empty(
+        json!({"case": finding.case.as_deref(), "hidden": hidden.map(|hidden| hidden.reason().name())}),
+    );
     without_empty(json!({
         "ruleId": *finding.rule,
         "ruleIndex": report.rules.binary_search_by(|rule| rule.id.cmp(&finding.rule)).ok(),
-        "level": level(finding.severity),
+        // Only a suppression tells a reader that a result does not count.
+        "level": if hidden.is_some() { "note" } else { level(finding.severity) },
         "message": {"text": message(finding)},
         "locations": [without_empty(primary)],
         "relatedLocations": Value::from_iter(related),
@@ -43,8 +51,8 @@ pub(super) fn result(finding: &Finding, fingerprint: &str, report: &Report) -> V
             GITHUB_FINGERPRINT: line_hashes.and_then(|lines| lines.get(&finding.place.start.line)),
         })),
         "fixes": applicable_fix.map(fix).as_slice(),
-        "suppressions": finding.suppressed.as_deref().map(suppression).as_slice(),
-        "properties": finding.case.as_deref().map(|case| json!({"case": case})),
+        "suppressions": finding.suppression().map(suppression).as_slice(),
+        "properties": (finding.case.is_some() || hidden.is_some()).then_some(properties),
     }))
 }
 
@@ -97,6 +105,16 @@ fn message(finding: &Finding) -> String {
             sentence(help)
         };
         text = format!("{text}\n\n{help}");
+    }
+    if let Some(hidden) = finding
+        .hidden
+        .as_deref()
+        .filter(|_| finding.suppression().is_none())
+    {
+        text = format!(
+            "{text}\n\n{}",
+            sentence(&crate::report::ending::hidden_note(hidden))
+        );
     }
     for (id, related) in linked(finding) {
         let name = match words(&related.message) {

@@ -1,0 +1,89 @@
+//! The marks that say that people do not edit a file: a header, or an attribute in `.gitattributes`.
+
+use ignore::gitignore::{Gitignore, GitignoreBuilder};
+
+/// The attributes for files that others write: <https://github.com/github-linguist/linguist/blob/main/docs/overrides.md>.
+const NAMES: [&str; 2] = ["linguist-vendored", "linguist-generated"];
+
+/// The lines of one `.gitattributes` that set or unset one of the attributes of Linguist.
+#[derive(Debug)]
+pub struct Attributes([Patterns; NAMES.len()]);
+
+/// The patterns of one attribute. Those that unset it are negated.
+#[derive(Debug)]
+struct Patterns {
+    matcher: Gitignore,
+    lines: Vec<(String, u32)>,
+}
+
+impl Attributes {
+    /// The name of the file.
+    pub const FILE: &str = ".gitattributes";
+
+    /// Reads the file as gitattributes(5) describes it. Like Git, it skips invalid lines.
+    #[must_use]
+    pub fn parse(text: &str) -> Self {
+        Self(NAMES.map(|name| {
+            let (mut builder, mut lines) = (GitignoreBuilder::new(""), Vec::new());
+            for (line, number) in text.lines().zip(1..) {
+                let mut words = line.split_ascii_whitespace();
+                let Some(pattern) = words.next().filter(|word| !word.starts_with(['#', '!']))
+                else {
+                    continue;
+                };
+                let state = |word: &str| match word.strip_prefix(name) {
+                    Some("" | "=true") => Some(""),
+                    Some("=false") => Some("!"),
+                    _ => (word.strip_prefix(['-', '!']) == Some(name)).then_some("!"),
+                };
+                if let Some(negation) = words.rev().find_map(state) {
+                    let pattern = format!("{negation}{pattern}");
+                    let _ = builder.add_line(None, &pattern);
+                    lines.push((pattern, number));
+                }
+            }
+            let matcher = builder.build().unwrap_or_else(|_| Gitignore::empty());
+            Patterns { matcher, lines }
+        }))
+    }
+
+    /// Finds the attribute that is set for a file: its name, the index of the file that sets it, and the line.
+    ///
+    /// `files` are the attribute files from the nearest directory upwards, each with the file's path below that directory.
+    #[must_use]
+    pub fn find(files: &[(&Self, &str)]) -> Option<(&'static str, usize, Option<u32>)> {
+        NAMES.into_iter().enumerate().find_map(|(attribute, name)| {
+            let (index, patterns, glob) =
+                files.iter().enumerate().find_map(|(index, (own, path))| {
+                    let patterns = &own.0[attribute];
+                    Some((
+                        index,
+                        patterns,
+                        *patterns.matcher.matched(path, false).inner()?,
+                    ))
+                })?;
+            let line = patterns
+                .lines
+                .iter()
+                .rfind(|(pattern, _)| pattern == glob.original());
+            (!glob.is_whitelist()).then_some((name, index, line.map(|(_, line)| *line)))
+        })
+    }
+}
+
+/// Returns the line, from 1, at which the comments at the top say that a program generated the file.
+///
+/// The conventions are those of Go and Flux (`generated … DO NOT EDIT`) and of Phabricator (`@generated`).
+#[must_use]
+pub fn generated_header(text: &str) -> Option<u32> {
+    let lines = text.trim_start_matches('\u{feff}').lines();
+    let header = lines
+        .take_while(|line| line.is_empty() || line.starts_with('#') || line.starts_with("---"));
+    let (mut generated, mut is_protected) = (None, false);
+    for (line, number) in header.zip(1..) {
+        let line = line.to_ascii_lowercase();
+        is_protected |= line.contains("do not edit") || line.contains("@generated");
+        generated = generated.or(line.contains("generated").then_some(number));
+    }
+    generated.filter(|_| is_protected)
+}
