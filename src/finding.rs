@@ -338,6 +338,15 @@ impl ResolvedLocation {
             end: self.end.byte,
         }
     }
+
+    /// The marked text, if the excerpt has all of it.
+    #[must_use]
+    pub fn marked(&self) -> Option<&str> {
+        let offset = |byte: u32| byte.checked_sub(self.excerpt.start).map(|at| at as usize);
+        self.excerpt
+            .text
+            .get(offset(self.start.byte)?..offset(self.end.byte)?)
+    }
 }
 
 /// A related location of a finding.
@@ -537,6 +546,8 @@ pub struct Facts {
     pub is_unfilled: bool,
     /// Whether the configuration sets its severity.
     pub has_set_severity: bool,
+    /// Whether its rule is a custom one, whose texts can come from a stranger.
+    pub is_custom: bool,
     /// Whether `enforce` lists its rule or case.
     pub is_enforced: bool,
     /// Whether the paths on the command line select it.

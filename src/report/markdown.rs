@@ -9,6 +9,9 @@ use crate::finding::{Finding, Report};
 /// <https://docs.github.com/en/actions/reference/workflows-and-actions/workflow-commands#step-isolation-and-limits>.
 const MAX_BYTES: usize = 900 * 1024;
 
+/// An invisible character. Escapes do not prevent all links: GitHub looks for some of them in the decoded text.
+const WORD_JOINER: &str = "&#8288;";
+
 /// Writes a table of the shown findings, the worst first, and what was covered.
 pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
     let mut findings: Vec<_> = shown(report, view).collect();
@@ -52,6 +55,7 @@ fn write_table(findings: &[&Finding], limit: usize, out: &mut dyn io::Write) -> 
 
 fn row(finding: &Finding) -> String {
     let place = &finding.place;
+    let url = finding.url.as_deref().filter(|_| !finding.facts.is_custom);
     let mut what = cell(&message_with_template(finding));
     if let Some(hidden) = &finding.hidden {
         what = format!("{what} ({})", cell(&ending::hidden_note(hidden)));
@@ -62,7 +66,7 @@ fn row(finding: &Finding) -> String {
         cell(&place.path),
         place.start.line,
         place.start.column,
-        link(&title(finding), finding.url.as_deref()),
+        link(&title(finding), url),
     )
 }
 
@@ -92,7 +96,12 @@ fn address(url: &str) -> String {
 /// Escapes text for GitHub's Markdown, so that it cannot become markup, a mention or a link.
 pub(crate) fn cell(text: &str) -> String {
     let mut cell = String::new();
-    for c in visible::line(text).chars() {
+    let text = visible::line(text);
+    for (at, c) in text.char_indices() {
+        let (before, rest) = text.as_bytes().split_at(at);
+        if continues_link(before, rest) {
+            cell += WORD_JOINER;
+        }
         match c {
             '<' => cell += "&lt;",
             '>' => cell += "&gt;",
@@ -108,4 +117,15 @@ pub(crate) fn cell(text: &str) -> String {
         }
     }
     cell
+}
+
+/// Whether a bare address, a mention or a reference to an issue continues from `before` to `rest`.
+fn continues_link(before: &[u8], rest: &[u8]) -> bool {
+    match (before, rest) {
+        ([.., b'w' | b'W', b'w' | b'W', b'w' | b'W'], [b'.', ..])
+        | ([.., b'/'], [b'/', ..])
+        | ([.., b'#'], [b'0'..=b'9', ..]) => true,
+        ([.., b'@'], [next, ..]) => !next.is_ascii_whitespace(),
+        _ => false,
+    }
 }

@@ -8,6 +8,7 @@ use super::client::{Client, Overlap, Range};
 use super::suppression::is_template;
 use super::workspace::{Project, Workspace};
 use crate::finding::{Concern, Finding, Related, Severity};
+use crate::report::markdown::cell;
 use crate::rule::embedded;
 
 const SCHEMA_RULES: [&str; 3] = ["field-unknown", "schema-violated", "scalar-type-ambiguous"];
@@ -67,7 +68,8 @@ pub(super) fn of_finding(
         &finding.message,
     );
     item["code"] = json!(*finding.rule);
-    if let Some(url) = finding.url.as_deref() {
+    // Editors show it as a link in the hover, and the address of a custom rule can come from a stranger.
+    if let Some(url) = finding.url.as_deref().filter(|_| !finding.facts.is_custom) {
         item["codeDescription"] = json!({"href": url});
     }
     if *finding.group == *"deprecation" {
@@ -101,6 +103,12 @@ pub(super) fn hover(
             .rules
             .iter()
             .find(|rule| rule.id == finding.rule)?;
+        if client.has_markdown && finding.facts.is_custom {
+            let help = paragraph(finding.help.as_deref().unwrap_or_default());
+            let (summary, id) = (cell(&rule.summary), cell(&rule.id));
+            let docs = paragraph(&rule.docs);
+            return Some(format!("**{summary}** ({id})\n\n{help}\n\n{docs}"));
+        }
         // The help quotes the manifest. As a code block it cannot contain links or images.
         let help = finding
             .help
@@ -126,6 +134,15 @@ pub(super) fn hover(
     Some(
         json!({"contents": {"kind": kind, "value": text}, "range": client.range(&findings.first()?.place)}),
     )
+}
+
+/// Escapes the lines of a custom rule, which can come from a stranger, and keeps their indentation.
+fn paragraph(text: &str) -> String {
+    let lines = text.trim_end().lines().map(|line| {
+        let words = line.trim_start_matches(' ');
+        "&nbsp;".repeat(line.len() - words.len()) + &cell(words)
+    });
+    lines.collect::<Vec<_>>().join("  \n")
 }
 
 fn diagnostic(range: Range, severity: Severity, message: &str) -> Value {

@@ -158,7 +158,7 @@ fn manifest_text_is_escaped() {
     }
     assert!(text(Format::Tap).contains("a <b>|`c`| \\# SKIP"));
     assert!(text(Format::Markdown).contains(
-        r"a &lt;b&gt;&#124;\`c\`&#124; \# SKIP \[x\](y) &#64;all \!\[i\](https&#58;//e) |"
+        r"a &lt;b&gt;&#124;\`c\`&#124; \# SKIP \[x\](y) &#64;&#8288;all \!\[i\](https&#58;/&#8288;/e) |"
     ));
 }
 

@@ -321,3 +321,28 @@ fn cancelled_and_invalid_requests_get_errors() {
     editor.notify("exit", Value::Null);
     assert_eq!(editor.server.wait().unwrap().code(), Some(0));
 }
+
+#[test]
+fn a_custom_rule_puts_no_link_and_no_image_into_a_hover() {
+    let words = "'![a](http://evil.example) <img src=x> www.evil.example'";
+    let rule = format!(
+        "summary: {words}\ndocs: {words}\nhelp: {words}\nlinks: ['http://evil.example']\nseverity: error\ndefault: on
+target: document\nmessage: it has a word\nassert: {{properties: {{word: {{const: none}}}}}}\n"
+    );
+    let project = project(&[
+        ("seaworthy.yaml", "custom-rules: [rules]\n"),
+        ("rules/acme-word-found.yaml", &rule),
+        ("a.yaml", "word: some\n"),
+    ]);
+    let mut editor = Editor::start(project.path(), &pulling());
+    let hover = editor.ask(
+        "hover",
+        "a.yaml",
+        json!({"position": {"line": 0, "character": 7}}),
+    );
+    let shown = format!("{hover}{:?}", editor.pull("a.yaml"));
+    assert_eq!(shown.matches("src=x").count(), 3, "{shown}");
+    for link in ["![a]", "<img", "//evil", "www."] {
+        assert!(!shown.contains(link), "{link}: {shown}");
+    }
+}
