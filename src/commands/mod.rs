@@ -5,6 +5,7 @@ mod check;
 mod error;
 mod explain;
 mod fix;
+mod hook;
 mod import;
 mod init;
 mod new_rule;
@@ -25,6 +26,7 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use crate::report::{Format, LogSafe, visible};
+use crate::source::{confine_named, shown};
 
 pub use charts::charts;
 pub use check::check;
@@ -70,6 +72,16 @@ fn with_stdout(write: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Result<(
         }
         _ => Ok(()),
     }
+}
+
+/// Refuses paths on the command line that a link leads out of the repository.
+fn confine_all<'p>(paths: impl IntoIterator<Item = &'p Path>) -> Result<(), Error> {
+    paths.into_iter().try_for_each(|path| {
+        confine_named(path).map_err(|error| {
+            let help = "to check the target of a link, pass that target on the command line";
+            fail(format_args!("`{}` {error}\n  help: {help}", shown(path)))
+        })
+    })
 }
 
 fn cannot_write(file: &Path, error: &io::Error) -> String {

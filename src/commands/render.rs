@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use super::{CLEAN, Error, FOUND, fail, print, terminal};
+use super::{CLEAN, Error, FOUND, confine_all, fail, print, terminal};
 use crate::config::RenderOptions;
 use crate::kustomize::FILE_NAMES;
 use crate::render::{RenderCache, Renderer, Rendering, Repositories, Resource, Resources};
@@ -14,6 +14,8 @@ use crate::span::Location;
 
 /// Renders a kustomization, or the Flux and Argo CD objects of a file.
 pub fn render(options: &RenderOptions) -> Result<u8, Error> {
+    let paths = options.cluster.iter().chain(&options.root);
+    confine_all(paths.chain([&options.path]).map(AsRef::as_ref))?;
     let path = resolved(&options.path);
     let project = match &options.root {
         Some(root) => Project::at(root),

@@ -5,7 +5,7 @@ use std::path::Path;
 use super::{Error, FOUND, fail, print};
 use crate::config::{RenderOptions, ValuesArgument};
 use crate::helm::{self, Chart, ErrorKind, SetKind, ValuesLayer};
-use crate::source::{Project, read_file, read_text, shown};
+use crate::source::{Project, confine_named, read_file, read_text, shown};
 
 /// `path` is the path of the chart in the project.
 pub(super) fn render_chart(
@@ -58,7 +58,7 @@ pub(super) fn read_values(file: &Path) -> Result<String, Error> {
     let text = if file == Path::new("-") {
         read_text(std::io::stdin().lock())
     } else {
-        read_file(file)
+        confine_named(file).and_then(|()| read_file(file))
     };
     text.map_err(|error| fail(format_args!("`{}` {error}", shown(file))))
 }

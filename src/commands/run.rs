@@ -7,14 +7,14 @@ use std::sync::Arc;
 
 use super::resolved_rules::ResolvedRules;
 use super::rulebook::CustomRules;
-use super::{CLEAN, FOUND, fail};
+use super::{CLEAN, FOUND, confine_all, fail};
 use super::{Error, terminal};
 use crate::config::{Configuration, Options};
 use crate::finding::{Outcome, Report};
 use crate::lint::Linter;
 use crate::rule;
-use crate::schema::{Locations, NEWEST, OLDEST};
-use crate::source::{self, Discovery, Excludes, GitSnapshot};
+use crate::schema::{Location, Locations, NEWEST, OLDEST};
+use crate::source::{self, Discovery, Excludes, GitSnapshot, Since};
 use crate::value::Version;
 
 /// The files, rules and settings of one run.
@@ -35,11 +35,16 @@ pub(super) struct Run {
 impl Run {
     /// Reads the configurations, makes the rules, and finds the files.
     pub(super) fn of(options: &Options) -> Result<Self, Error> {
+        let flags = options.rules.directories.iter().chain(&options.values);
+        let paths = options.paths.iter().chain(flags).map(PathBuf::as_path);
+        let schemas = options.schemas.iter().map(Location::root);
+        let stdin = options.stdin_filename.as_ref().map(Path::new);
+        confine_all(paths.chain(schemas).chain(stdin))?;
+        let past = past(options)?;
         let schemas = Arc::new(Locations::new(options.schemas.clone()));
         let with_flags =
             |configuration: Configuration| with_flags(configuration, options, &schemas);
         let configuration = with_flags(Configuration::for_options(options)?);
-        let past = past(options)?;
         let projects = configuration.projects(options);
         let Inputs {
             discovery,
@@ -209,7 +214,17 @@ pub(super) fn past(options: &Options) -> Result<Option<Arc<GitSnapshot>>, Error>
         .since
         .as_ref()
         .map(|since| GitSnapshot::open(since, &options.paths));
-    Ok(past.transpose().map_err(fail)?.map(Arc::new))
+    let Some(past) = past.transpose().map_err(fail)?.map(Arc::new) else {
+        return Ok(None);
+    };
+    if past.later().is_some() && options.fix.is_some() {
+        return Err(fail("cannot fix a commit that is not checked out"));
+    }
+    // `--since` also covers the user's own uncommitted files.
+    if !matches!(options.since, Some(Since::Revision(_))) {
+        past.check_ignored().map_err(fail)?;
+    }
+    Ok(Some(past))
 }
 
 /// Finds the inputs. A hook skips untracked files, because the commit will not contain them.
@@ -220,6 +235,9 @@ pub(super) fn discover(
     past: Option<&GitSnapshot>,
 ) -> Result<Discovery, Error> {
     let (paths, stdin) = (&options.paths, options.stdin_filename.as_deref());
+    if let Some(later) = past.and_then(GitSnapshot::later) {
+        return source::discover_snapshot(projects, paths, excludes, later).map_err(fail);
+    }
     let discovery = match past.filter(|_| is_hook()) {
         Some(past) => source::discover_tracked(projects, paths, excludes, past, &options.buffers),
         None => source::discover_in(

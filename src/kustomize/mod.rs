@@ -41,7 +41,7 @@ pub use fields::is_field;
 pub use value::{Data, Entry, Scalar, ScalarKind, Value};
 
 /// Ends the reason of the gap for a file such as `.env`.
-pub const NOT_IN_GIT: &str = "is missing, and Git ignores it";
+pub const NOT_IN_GIT: &str = "is not read, because Git ignores it";
 
 /// The names that a kustomization file can have.
 pub const FILE_NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];

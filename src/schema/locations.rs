@@ -78,6 +78,12 @@ impl FromStr for Location {
 }
 
 impl Location {
+    /// The file or directory that contains all of its schemas.
+    #[must_use]
+    pub fn root(&self) -> &Path {
+        &self.root
+    }
+
     /// Reads the CRDs of the location. Adds a warning for each unreadable file, and one if there is no schema of any type.
     fn read_crds(&self, warnings: &mut Vec<String>) -> CustomKinds {
         let mut crds = CustomKinds::default();

@@ -4,7 +4,8 @@ use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::{env, io};
 
-use super::gitignore::{GIT, repository};
+use super::gitignore::{GIT, IgnoredFiles, repository};
+use super::path::clean;
 use super::read::missing;
 use super::{CONFIGURATION, ReadError, resolved};
 
@@ -12,15 +13,26 @@ use super::{CONFIGURATION, ReadError, resolved};
 ///
 /// # Errors
 ///
-/// When the path leads out of the project of `referrer`, or into `.git`.
+/// When the path leads out of the project of `referrer`, into `.git`, or to a file that Git ignores.
 pub fn confine(path: &Path, referrer: &Path) -> Result<(), ReadError> {
-    let root = project_root(&directory_of(referrer));
+    let directory = directory_of(referrer);
+    let root = project_root(&directory);
+    // An ignored referrer does not come from a pull request.
+    let is_ignored = |target: &Path| {
+        let mut ignored = IgnoredFiles::default();
+        let referrer = directory.join(referrer.file_name().unwrap_or_default());
+        ignored.contains(target, &root) && !ignored.contains(&referrer, &root)
+    };
     // A file that does not exist yet is created below its nearest existing ancestor. A dangling link could lead anywhere.
     let mut ancestors = path.ancestors();
     let existing = ancestors.find(|part| part.symlink_metadata().is_ok());
     match existing.unwrap_or(Path::new(".")).canonicalize() {
-        Ok(target) if is_inside(&target, &root) => Ok(()),
-        Ok(_) => Err(outside()),
+        Ok(target) if !is_inside(&target, &root) => Err(outside()),
+        Ok(target) if is_ignored(&target) => {
+            Err(ReadError::input("leads to a file that Git ignores")
+                .help("add the target to Git, or pass it on the command line"))
+        }
+        Ok(_) => Ok(()),
         Err(error) => Err(missing(path, &error)),
     }
 }
@@ -29,13 +41,28 @@ pub fn confine(path: &Path, referrer: &Path) -> Result<(), ReadError> {
 ///
 /// # Errors
 ///
-/// When it is a link that leads out of its project.
+/// When it is a link that leads out of its project, or is below one.
 pub fn confine_link(file: &Path) -> Result<(), ReadError> {
+    confine_named(file)?;
     if file.is_symlink() {
-        confine(file, file)
-    } else {
-        Ok(())
+        confine(file, file)?;
     }
+    Ok(())
+}
+
+/// Checks a path on the command line. A job names the path, but a pull request decides which of its parts are links.
+///
+/// # Errors
+///
+/// When a link in a repository or below the current directory leads the path out of that project.
+pub fn confine_named(path: &Path) -> Result<(), ReadError> {
+    // With a final `/` or `/.`, the system would follow the link before it is recognized.
+    let path = clean(path);
+    let links = path.ancestors().filter(|part| part.is_symlink());
+    // Links such as `/dev/stdout` belong to the machine, not to the project.
+    links
+        .filter(|link| link.is_relative() && !link.starts_with("..") || is_in_repository(link))
+        .try_for_each(|link| confine(link, link))
 }
 
 /// Creates or empties an output file.
@@ -44,13 +71,7 @@ pub fn confine_link(file: &Path) -> Result<(), ReadError> {
 ///
 /// When a link in the project leads the file out of it, or the system refuses.
 pub fn create_file(file: &Path) -> io::Result<File> {
-    // Links such as `/dev/stdout` belong to the machine, not to the project.
-    let mut parts = file
-        .ancestors()
-        .filter(|part| part.is_relative() || is_in_repository(part));
-    parts
-        .try_for_each(confine_link)
-        .map_err(|error| io::Error::other(format!("it {error}")))?;
+    confine_named(file).map_err(|error| io::Error::other(format!("it {error}")))?;
     File::create(file)
 }
 

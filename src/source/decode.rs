@@ -102,5 +102,6 @@ fn spot(text: &str, span: Span) -> Box<InvalidBytes> {
         start: lines.position(span.start),
         end: lines.position(span.end),
         excerpt: lines.excerpt(span, 1),
+        mentions_secret: text.contains("Secret") || text.contains("secretGenerator"),
     })
 }

@@ -278,6 +278,7 @@ impl Search {
             around,
             classified: Vec::with_capacity(self.found.len()),
             skipped: self.skipped,
+            data_files: Vec::new(),
         };
         for found in self.found {
             classifier.add(found, |path| context.files.medium(path));
@@ -377,6 +378,7 @@ struct Classifier {
     around: ProjectContext,
     classified: Vec<ClassifiedFile>,
     skipped: Vec<Skipped>,
+    data_files: Vec<Source>,
 }
 
 /// A source and its directory.
@@ -387,26 +389,24 @@ struct ClassifiedFile {
 
 impl Classifier {
     fn add(&mut self, found: FoundFile, medium: impl FnOnce(PathBuf) -> Medium) {
-        let path = shown(&found.path);
-        match self.around.kind_of(&found) {
-            Ok(kind) => {
-                let is_chart_crd = self.around.charts.is_crds(&found.directory);
-                let medium = medium(found.path);
-                let path = path.into();
-                self.classified.push(ClassifiedFile {
-                    directory: found.directory,
-                    source: Source {
-                        project_path: self.project.path_of(&found.identity).map(Arc::from),
-                        path,
-                        kind,
-                        is_chart_crd,
-                        is_requested: found.is_requested,
-
-                        medium,
-                    },
-                });
+        let kind = self.around.kind_of(&found);
+        let source = Source {
+            project_path: self.project.path_of(&found.identity).map(Arc::from),
+            path: shown(&found.path).into(),
+            kind: kind.as_ref().copied().unwrap_or(SourceKind::Origin),
+            is_chart_crd: self.around.charts.is_crds(&found.directory),
+            is_requested: found.is_requested,
+            medium: medium(found.path),
+        };
+        match kind {
+            Ok(_) => self.classified.push(ClassifiedFile {
+                directory: found.directory,
+                source,
+            }),
+            Err(skipped) => {
+                self.skipped.extend(skipped);
+                self.data_files.push(source);
             }
-            Err(skipped) => self.skipped.extend(skipped),
         }
     }
 
@@ -416,7 +416,9 @@ impl Classifier {
             project,
             mut classified,
             mut skipped,
+            mut data_files,
         } = self;
+        data_files.sort_by(|a, b| a.path.cmp(&b.path));
         classified.sort_by(|a, b| a.source.path.cmp(&b.source.path));
         let charts = around
             .charts
@@ -437,6 +439,7 @@ impl Classifier {
             referenced: around.kustomizations.into_referenced(),
             sources,
             skipped,
+            data_files,
             ..Discovery::default()
         }
     }

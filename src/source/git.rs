@@ -10,7 +10,7 @@ use std::{
 use gix::{
     ObjectId, Repository, ThreadSafeRepository,
     bstr::{BStr, BString},
-    index::entry::Flags,
+    index::entry::{Flags, Mode},
     object::tree::EntryKind,
     objs::{Kind, compute_hash},
 };
@@ -103,24 +103,26 @@ impl Git {
         Ok(Some(Id(found.detach())))
     }
 
-    /// The merge base of a revision and `HEAD`.
-    pub(super) fn merge_base(&self, word: &str) -> Result<Option<Id>, GitError> {
-        let (Some(other), Some(head)) = (self.commit(word)?, self.commit("HEAD")?) else {
+    /// The merge base of two revisions.
+    pub(super) fn merge_base(&self, word: &str, later: &str) -> Result<Option<Id>, GitError> {
+        let (Some(other), Some(head)) = (self.commit(word)?, self.commit(later)?) else {
             return Ok(None);
         };
         let repository = self.store.to_thread_local();
         match repository.merge_base(other.0, head.0) {
             Ok(Some(base)) => Ok(Some(Id(base.detach()))),
             Ok(None) | Err(_) if is_shallow(&repository) => Err(GitError::new(
-                format!("the merge base of `{word}` and `HEAD` is missing: the clone is shallow"),
+                format!(
+                    "the merge base of `{word}` and `{later}` is missing: the clone is shallow"
+                ),
                 DEEPEN,
             )),
             Ok(None) => Err(GitError::new(
-                format!("`{word}` and `HEAD` have no commit in common"),
+                format!("`{word}` and `{later}` have no commit in common"),
                 format!("compare with `{word}` itself: `--since {word}`"),
             )),
             Err(why) => Err(GitError::new(
-                format!("cannot find the merge base of `{word}` and `HEAD`: {why}"),
+                format!("cannot find the merge base of `{word}` and `{later}`: {why}"),
                 "run `git merge-base` for details",
             )),
         }
@@ -200,6 +202,19 @@ impl Git {
     /// Whether Git tracks a file, which is relative to the root.
     pub(super) fn tracks(&self, path: &Path) -> bool {
         self.index.entry_by_path(git_path(path).as_ref()).is_some()
+    }
+
+    /// The files that Git tracks, as absolute paths.
+    pub(super) fn tracked(&self) -> impl Iterator<Item = PathBuf> {
+        let entries = self.index.entries().iter();
+        entries.map(|entry| self.root.join(name_of(entry.path(&self.index))))
+    }
+
+    /// The links that Git tracks, as absolute paths.
+    pub(super) fn tracked_links(&self) -> impl Iterator<Item = PathBuf> {
+        let entries = self.index.entries().iter();
+        let links = entries.filter(|entry| entry.mode == Mode::SYMLINK);
+        links.map(|entry| self.root.join(name_of(entry.path(&self.index))))
     }
 
     /// Whether Git tracks a file in this directory, which is relative to the root.

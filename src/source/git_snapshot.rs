@@ -1,20 +1,20 @@
 //! Reads the files of a commit from the object store.
 
+mod difference;
+
 use std::{
     collections::HashMap,
     env,
     ffi::OsString,
     fs, io,
     path::{Path, PathBuf},
-    sync::{Mutex, PoisonError},
+    sync::{Arc, Mutex, PoisonError},
 };
 
 use super::{
-    Discovery, Medium,
     git::{Git, GitError, Id, TreeEntry},
     gitignore::{GIT, repository},
-    path::{has_extension, lexical, shown},
-    walk::is_manifest_name,
+    path::{lexical, shown},
 };
 
 /// As many links are followed as Linux does (path_resolution(7)).
@@ -27,6 +27,8 @@ pub enum Since {
     Revision(String),
     /// The merge base of a revision and `HEAD`.
     MergeBase(String),
+    /// The merge base of two revisions. The second one is checked, even if it is not checked out.
+    Range(String, String),
 }
 
 /// The files of a commit.
@@ -36,6 +38,8 @@ pub struct GitSnapshot {
     repositories: Vec<Git>,
     entries: HashMap<PathBuf, Entry>,
     current: PathBuf,
+    /// The commit to check instead of the work tree.
+    later: Option<Arc<Self>>,
     read_errors: Mutex<Vec<GitError>>,
 }
 
@@ -69,18 +73,32 @@ impl GitSnapshot {
         let git = Git::open(&root)?;
         let commit = match since {
             Since::Revision(word) => git.commit(word)?,
-            Since::MergeBase(word) => git.merge_base(word)?,
+            Since::MergeBase(word) => git.merge_base(word, "HEAD")?,
+            Since::Range(from, to) => git.merge_base(from, to)?,
+        };
+        let later = match since {
+            Since::Range(_, to) if git.commit(to)? != git.commit("HEAD")? => {
+                Some(Self::open(&Since::Revision(to.clone()), paths)?.into())
+            }
+            _ => None,
         };
         let mut past = Self {
             repositories: vec![git],
             entries: HashMap::from([(root, Entry::Directory(Vec::new()))]),
             current,
+            later,
             read_errors: Mutex::default(),
         };
         if let Some(commit) = commit {
             past.add(0, commit)?;
         }
         Ok(past)
+    }
+
+    /// The end of a [`Since::Range`], if it is not checked out.
+    #[must_use]
+    pub fn later(&self) -> Option<&Arc<Self>> {
+        self.later.as_ref()
     }
 
     /// Adds the entries of a commit, and those of its submodules that are checked out.
@@ -215,56 +233,6 @@ impl GitSnapshot {
         read_errors.first().cloned()
     }
 
-    /// Whether any file has changed that can affect the objects.
-    #[must_use]
-    pub fn differs(&self, now: &Discovery) -> bool {
-        let is_new = |medium: &Medium| match medium {
-            Medium::Disk(_, path) => !matches!(
-                self.find(path),
-                Ok(Target::Tracked(..) | Target::Outside(_))
-            ),
-            Medium::GitSnapshot(..) | Medium::Stdin(_) => true,
-        };
-        let has_changed = |(path, entry): (&PathBuf, &Entry)| match entry {
-            Entry::Directory(names) => self.is_in_chart(path) && has_other_names(path, names),
-            Entry::File(..) if !self.affects_objects(path, now) => false,
-            Entry::File(repository, id) => {
-                let git = &self.repositories[*repository];
-                let below = path.strip_prefix(&git.root).unwrap_or(path);
-                !(git.tracks(below) && git.is_same(below, *id))
-            }
-            Entry::Link(repository, id) => {
-                let target = self.content(*repository, *id, path).unwrap_or_default();
-                fs::read_link(path).map_or(true, |now| now.as_os_str().as_encoded_bytes() != target)
-            }
-        };
-        now.sources.iter().any(|source| is_new(&source.medium))
-            || now
-                .referenced
-                .iter()
-                .any(|path| self.find(path).is_err() && self.tracks(path) && path.is_file())
-            || self.entries.iter().any(has_changed)
-    }
-
-    /// Whether a file can change the objects of the project.
-    fn affects_objects(&self, file: &Path, now: &Discovery) -> bool {
-        let is_ignore_file = [".gitattributes", ".gitignore", ".sourceignore"]
-            .iter()
-            .any(|name| file.ends_with(name));
-        is_manifest_name(file)
-            || is_ignore_file
-            || has_extension(file, &["tgz"])
-            || now.referenced.contains(file)
-            || self.is_in_chart(file)
-    }
-
-    fn is_in_chart(&self, path: &Path) -> bool {
-        let mut above = path
-            .ancestors()
-            .take_while(|above| above.starts_with(self.root()));
-        above.any(|above| self.entries.contains_key(&above.join("Chart.yaml")))
-    }
-
     /// Whether the YAML document around a byte is unchanged since the commit.
     #[must_use]
     pub fn had_document(&self, file: &str, byte: u32) -> bool {
@@ -292,16 +260,6 @@ impl GitSnapshot {
     fn root(&self) -> &Path {
         &self.repositories[0].root
     }
-}
-
-/// Whether a directory on disk has entries other than these.
-fn has_other_names(directory: &Path, names: &[OsString]) -> bool {
-    let mut entries = fs::read_dir(directory).into_iter().flatten().flatten();
-    entries.any(|entry| {
-        entry.file_name() != GIT
-            && !names.contains(&entry.file_name())
-            && !super::gitignore::is_ignored(&entry.path())
-    })
 }
 
 /// The document around a byte.

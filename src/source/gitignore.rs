@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
@@ -11,9 +12,9 @@ use super::{files::Files, git::Git, read::read_small};
 pub(super) const GIT: &str = ".git";
 
 /// The patterns that apply in one directory, outermost first.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Rules {
-    stack: Vec<(PathBuf, Gitignore)>,
+    stack: Vec<(PathBuf, Arc<Gitignore>)>,
     /// The last directory that was ignored. A walk enters it if it contains tracked files.
     ignored: Option<PathBuf>,
 }
@@ -21,6 +22,57 @@ pub(super) struct Rules {
 /// The Git indexes by work tree, each opened when a pattern first matches in it.
 #[derive(Debug, Default)]
 pub(super) struct TrackedFiles(HashMap<PathBuf, Option<Git>>);
+
+/// The files that Git ignores and does not track. Earlier steps of a CI job leave credentials there.
+#[derive(Debug, Default)]
+pub(super) struct IgnoredFiles {
+    /// The storage of the `.gitignore` files.
+    files: Files,
+    /// By directory; `None` if it is ignored.
+    rules: HashMap<PathBuf, Option<Rules>>,
+    tracked: TrackedFiles,
+}
+
+impl IgnoredFiles {
+    /// Uses the `.gitignore` files of this storage.
+    pub(super) fn of(files: Files) -> Self {
+        Self {
+            files,
+            ..Self::default()
+        }
+    }
+
+    /// Whether the work tree at `root` ignores an existing, resolved path. That includes another clone in an ignored directory.
+    pub(super) fn contains(&mut self, path: &Path, root: &Path) -> bool {
+        let Some(directory) = path.parent().filter(|parent| parent.starts_with(root)) else {
+            return false;
+        };
+        let rules = self.rules_in(directory, root);
+        if rules.is_some_and(|mut rules| !rules.ignores(path, path.is_dir())) {
+            return false;
+        }
+        let below_root = directory.ancestors().take_while(|above| *above != root);
+        let clones = below_root.filter(|above| above.join(GIT).exists());
+        root.join(GIT).exists() && !clones.chain([path]).all(|one| self.tracked.contains(one))
+    }
+
+    fn rules_in(&mut self, directory: &Path, root: &Path) -> Option<Rules> {
+        let above = directory.ancestors();
+        let unknown =
+            above.take_while(|above| above.starts_with(root) && !self.rules.contains_key(*above));
+        for directory in unknown.collect::<Vec<_>>().into_iter().rev() {
+            let outer = directory.parent().filter(|_| directory != root);
+            let mut rules = outer.map_or(Some(Rules::default()), |outer| self.rules[outer].clone());
+            rules.take_if(|rules| rules.ignores(directory, true));
+            if let Some(rules) = &mut rules {
+                rules.enter_repository(directory);
+                rules.enter(directory, &self.files);
+            }
+            self.rules.insert(directory.to_owned(), rules);
+        }
+        self.rules[directory].clone()
+    }
+}
 
 impl TrackedFiles {
     /// Whether Git tracks the file at this absolute path, or any file below it.
@@ -116,7 +168,7 @@ impl Rules {
         if let Some(IgnorePatterns(patterns)) =
             IgnorePatterns::parse(&String::from_utf8_lossy(&text))
         {
-            self.stack.push((directory.to_owned(), patterns));
+            self.stack.push((directory.to_owned(), patterns.into()));
         }
     }
 }

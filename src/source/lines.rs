@@ -72,13 +72,6 @@ impl<'a> Lines<'a> {
         (start, count.at(end))
     }
 
-    /// Whether this character directly follows the span.
-    #[must_use]
-    pub fn is_followed_by(&self, span: Span, character: char) -> bool {
-        let rest = self.text.get(span.end as usize..);
-        rest.is_some_and(|rest| rest.starts_with(character))
-    }
-
     /// The lines of the span, and up to `context` more on either side.
     ///
     /// The size is bounded. A line longer than 4 KiB is cut to the part around the start of the span, so `start`

@@ -38,7 +38,7 @@ use std::{
 use crate::{finding::Outcome, span::SourceId, yaml::Syntax};
 
 pub use attributes::{Attributes, generated_header};
-pub use boundary::{confine, confine_link, create_file};
+pub use boundary::{confine, confine_link, confine_named, create_file};
 pub use buffers::Buffers;
 pub(crate) use decode::decode;
 pub use directory::{DirectoryError, yaml_files};
@@ -76,6 +76,8 @@ pub struct Discovery {
     pub project: Arc<Project>,
     /// Inputs that are not read, sorted by path.
     pub skipped: Vec<Skipped>,
+    /// The YAML and JSON files that are not sources, because a chart or a generator uses them. Sorted by path.
+    pub data_files: Vec<Source>,
     /// Directories that could not be listed, sorted by path.
     pub unlisted: Vec<Unlisted>,
     /// How many files and directories a `.gitignore` or an exclude pattern matched.

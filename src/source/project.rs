@@ -8,11 +8,11 @@ use std::{env, io};
 use super::boundary::{is_inside, project_root};
 use super::entries::{Entries, Kind};
 use super::files::Files;
-use super::gitignore::{self, GIT};
+use super::gitignore::{self, GIT, IgnoredFiles};
 use super::{Excludes, ProjectFiles, ReadError, resolved, shown};
 
 /// The directory of downloaded charts. It is not part of any commit.
-const DOWNLOADS: &str = ".seaworthy";
+pub(super) const DOWNLOADS: &str = ".seaworthy/charts";
 
 /// The files that a run can read: those in the repositories of the paths on the command line. Each is read once.
 #[derive(Debug, Default)]
@@ -26,6 +26,9 @@ pub struct Project {
     excludes: Excludes,
     /// Files that count as missing because they will not be committed.
     pub(super) untracked: BTreeSet<PathBuf>,
+    /// Whether files that Git ignores are read, unless a link leads to them. Otherwise they count as missing, as in a fresh clone.
+    reads_ignored: bool,
+    ignored: Mutex<IgnoredFiles>,
     contents: Cache<Result<Arc<[u8]>, ReadError>>,
     listings: Cache<Option<Vec<(String, bool)>>>,
     excluded: Cache<bool>,
@@ -40,7 +43,10 @@ impl Project {
     /// The project around a file or directory.
     #[must_use]
     pub fn around(path: &Path) -> Self {
-        Self::new(&[path.to_owned()], &Files::default(), &Excludes::default())
+        Self {
+            reads_ignored: true,
+            ..Self::new(&[path.to_owned()], &Files::default(), &Excludes::default())
+        }
     }
 
     /// The project in exactly this directory.
@@ -50,6 +56,7 @@ impl Project {
         Self {
             boundaries: BTreeSet::from([root.clone()]),
             root,
+            reads_ignored: true,
             ..Self::default()
         }
     }
@@ -188,6 +195,35 @@ impl Project {
             .collect()
     }
 
+    /// The files and directories that were asked for so far, including missing ones.
+    pub(super) fn accessed(&self) -> Vec<PathBuf> {
+        let paths = self.contents.paths().into_iter();
+        let paths = paths.chain(self.listings.paths());
+        paths.map(|path| self.root.join(path)).collect()
+    }
+
+    /// Whether the file `target`, which `path` resolves to, counts as missing because Git ignores it.
+    fn withholds(&self, path: &Path, target: &Path) -> bool {
+        let mut boundaries = self.boundaries.iter();
+        let Some(root) = boundaries.find(|root| target.starts_with(root)) else {
+            return false;
+        };
+        let mut ignored = self.ignored.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut is_ignored = |path: &Path| ignored.contains(path, root);
+        if self.reads_ignored && path == target || !is_ignored(target) || target.is_dir() {
+            return false;
+        }
+        let is_dependency = target.extension().is_some_and(|end| end == "tgz")
+            && target.parent().is_some_and(|it| it.ends_with("charts"));
+        let is_named_or_downloaded = |above: &Path| {
+            let chart = above.join("Chart.yaml");
+            above.ends_with(DOWNLOADS)
+                || self.named.contains_key(above) && is_ignored(above)
+                || chart.is_file() && is_ignored(&chart)
+        };
+        !is_dependency && !target.ancestors().any(is_named_or_downloaded)
+    }
+
     /// Only patterns below the named paths count: the user can name an ignored directory.
     fn is_ignored(&self, path: &str) -> bool {
         let full = self.root.join(path);
@@ -224,6 +260,9 @@ impl Project {
             Ok(target) if self.untracked.contains(&target) => {
                 Err(ReadError::input("is not added to Git"))
             }
+            Ok(target) if self.withholds(&self.root.join(path), &target) => {
+                Err(ReadError::input("is not read, because Git ignores it"))
+            }
             Ok(target) if self.contains(&target) => Ok(target),
             Err(error) if error.kind() != io::ErrorKind::NotFound => {
                 Err(ReadError::machine("cannot be opened", &error))
@@ -241,6 +280,7 @@ impl Project {
         matches!(self.files, Files::GitSnapshot(_))
             && self.root.join(path).exists()
             && (Path::new(path).starts_with(DOWNLOADS)
+                || Path::new(DOWNLOADS).starts_with(path)
                 || Path::new(path).ends_with("charts")
                 || is_archive()
                 || self.is_ignored(path))
@@ -259,8 +299,14 @@ impl Project {
                     entries.skip_directory();
                     true
                 }
+                Kind::File
+                    if self.withholds(&self.root.join(path).join(entry.name()), &entry.path) =>
+                {
+                    continue;
+                }
                 Kind::File => false,
                 Kind::Link => match files.canonicalize(&entry.path) {
+                    Ok(target) if self.withholds(&entry.path, &target) => continue,
                     Ok(target) if self.contains(&target) && !directory.starts_with(&target) => {
                         files.is_directory(&target).unwrap_or_default()
                     }
@@ -326,6 +372,11 @@ impl<T: Clone> Cache<T> {
             self.set(path, value.clone());
             value
         })
+    }
+
+    fn paths(&self) -> Vec<String> {
+        let known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        known.keys().cloned().collect()
     }
 
     fn set(&self, path: &str, value: T) {

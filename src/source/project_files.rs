@@ -7,7 +7,7 @@ use super::ReadError;
 /// The files that a renderer can read.
 ///
 /// Paths are relative to the root of the project, with `/` between segments and without `.` and `..`; the root itself is `""`.
-/// A link that leads out of the project counts as missing.
+/// A link that leads out of the project counts as missing. In a check, so does a file that Git ignores.
 pub trait ProjectFiles: Sync {
     /// The bytes of a regular file.
     ///

@@ -54,6 +54,8 @@ pub struct InvalidBytes {
     pub end: Position,
     /// The line, with `?` for every bad byte.
     pub excerpt: Excerpt,
+    /// Whether the file might define a Secret, so that the excerpt must be masked.
+    pub mentions_secret: bool,
 }
 
 impl ReadError {

@@ -14,9 +14,10 @@ use super::{
     entries::{Entries, Entry, Kind, Unlistable},
     exclude::Excludes,
     files::Files,
-    gitignore::{GIT, Rules, TrackedFiles, repository},
+    gitignore::{GIT, IgnoredFiles, Rules, TrackedFiles, repository},
     kustomization::is_kustomization,
     path::{clean, has_extension, shown},
+    project::DOWNLOADS,
     scripts::Scripts,
 };
 use crate::finding::Outcome;
@@ -55,6 +56,7 @@ pub(super) struct Walk<'a> {
     pub(super) ignored: usize,
     pub(super) scripts: Scripts,
     tracked: TrackedFiles,
+    ignored_files: IgnoredFiles,
 }
 
 /// One directory with everything below it.
@@ -110,6 +112,7 @@ impl<'a> Walk<'a> {
             ignored: 0,
             scripts: Scripts::default(),
             tracked: TrackedFiles::default(),
+            ignored_files: IgnoredFiles::default(),
         }
     }
 
@@ -194,12 +197,23 @@ impl<'a> Walk<'a> {
         let target = self.files.canonicalize(path);
         let is_directory = target.is_ok() && self.files.is_directory(path).unwrap_or_default();
         let is_outside = |target: &Path| !self.roots.iter().any(|root| is_inside(target, root));
+        let is_ignored = target.as_ref().is_ok_and(|target| {
+            let mut is_ignored = |path, root| self.ignored_files.contains(path, root);
+            let mut roots = self.roots.iter();
+            roots.any(|root| is_ignored(target, root) && !is_ignored(&place, root))
+        });
         match target {
             _ if !is_directory && !is_manifest_name(path) => {}
             Ok(target) if is_outside(&target) && !place.starts_with(&target) => self.skipped.push(Skipped {
                 path: shown(path).into(),
                 outcome: Outcome::NotUnderstood,
                 reason: "link leads outside the project: pass its target on the command line to check it".to_owned(),
+            }),
+            Ok(_) if is_ignored && is_directory => self.ignored += 1,
+            Ok(_) if is_ignored => self.skipped.push(Skipped {
+                path: shown(path).into(),
+                outcome: Outcome::NotUnderstood,
+                reason: "link leads to a file that Git ignores: pass its target on the command line to check it".to_owned(),
             }),
             Ok(target) if is_directory => self.follow_directory(path, &place, target),
             Ok(target) => self.found.push(found(target)),
@@ -256,8 +270,19 @@ impl<'a> Walk<'a> {
             return Step::In;
         };
         let over = if is_directory { Step::Over } else { Step::In };
-        if entry.name() == GIT || entry.path.ends_with(".seaworthy/charts") {
-            // The files of Git itself.
+        if entry.name() == GIT {
+            return over;
+        }
+        let is_downloads = entry.path.ends_with(DOWNLOADS)
+            || entry.kind == Kind::Link && entry.name() == ".seaworthy";
+        if is_downloads {
+            if self.is_tracked(&directory.join(entry.name())) {
+                self.skipped.push(Skipped {
+                    path: shown(&entry.path).into(),
+                    outcome: Outcome::NotUnderstood,
+                    reason: "downloads are committed, so they might differ from what is installed: remove them from Git".to_owned(),
+                });
+            }
             return over;
         }
         if entry.kind == Kind::File && !is_manifest_name(&entry.path) {
