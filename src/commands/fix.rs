@@ -5,6 +5,8 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
+use tempfile::{NamedTempFile, TempPath};
+
 use super::run::Run;
 use super::{CLEAN, Error, FOUND, cannot_write, fail, print, print_text, terminal};
 use crate::config::Options;
@@ -125,15 +127,14 @@ fn protection(file: &Path, text: &str, roots: &[PathBuf]) -> Option<&'static str
 /// Replaces a file in one step, so that a full disk or an interrupt cannot leave half of it.
 fn replace(path: &Path, file: &ChangedFile) -> io::Result<()> {
     let metadata = path.metadata()?;
-    let mut new = tempfile::NamedTempFile::new_in(path.parent().unwrap_or(path))?;
-    new.write_all(file.new.as_bytes())?;
+    let new = temporary_file(path.parent().unwrap_or(path), &file.new)?;
     #[cfg(unix)]
     {
-        use std::os::unix::fs::{MetadataExt, fchown};
+        use std::os::unix::fs::{MetadataExt, chown};
         // For root in a container. Other users cannot give a file away.
-        let _ = fchown(&new, Some(metadata.uid()), Some(metadata.gid()));
+        let _ = chown(&new, Some(metadata.uid()), Some(metadata.gid()));
     }
-    new.as_file().set_permissions(metadata.permissions())?;
+    fs::set_permissions(&new, metadata.permissions())?;
     if fs::read(path)? != file.old.as_bytes() {
         return Err(io::Error::other(
             "it changed during the run; run the command again",
@@ -141,6 +142,27 @@ fn replace(path: &Path, file: &ChangedFile) -> io::Result<()> {
     }
     new.persist(path)?;
     Ok(())
+}
+
+/// Writes a file that is deleted when it is dropped. On Linux it gets its name only when it is complete, so that a process that
+/// is killed while it writes leaves nothing behind.
+fn temporary_file(directory: &Path, text: &str) -> io::Result<TempPath> {
+    #[cfg(target_os = "linux")]
+    {
+        use rustix::fs::{AtFlags, CWD, linkat};
+        use std::os::fd::AsRawFd;
+        let mut file = tempfile::tempfile_in(directory)?;
+        file.write_all(text.as_bytes())?;
+        // See `O_TMPFILE` in open(2). Not every file system supports it.
+        let open = format!("/proc/self/fd/{}", file.as_raw_fd());
+        let link = |name: &Path| Ok(linkat(CWD, &open, CWD, name, AtFlags::SYMLINK_FOLLOW)?);
+        if let Ok(named) = tempfile::Builder::new().make_in(directory, link) {
+            return Ok(named.into_temp_path());
+        }
+    }
+    let mut file = NamedTempFile::new_in(directory)?;
+    file.write_all(text.as_bytes())?;
+    Ok(file.into_temp_path())
 }
 
 fn summarize(verb: &str, result: &FixResult, options: &Options) {

@@ -2,14 +2,16 @@
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use super::Input;
 use super::source_map::{MappedText, SourceMap};
 use crate::finding::{Change, Operation};
 use crate::fix::{self, Budget, descend};
 use crate::manifest::ObjectSet;
-use crate::source::SourceKind;
+use crate::source::{SourceKind, is_kustomization, resolved};
 use crate::span::{Location, OriginRole};
+use crate::value::path::base_name;
 use crate::yaml::{Document, Kind, Node, Style, Tree};
 
 type Edits = Vec<(Location, String)>;
@@ -52,6 +54,42 @@ impl<'a> FixResolver<'a> {
             one.source != next.source || one.span.end <= next.span.start
         });
         (are_apart && !edits.is_empty()).then_some(edits)
+    }
+
+    /// Whether a location is in a manifest, a kustomization, a template or values.
+    ///
+    /// A pull request can list any file as values or as a patch, or link to it. So only built-in rules edit such files whatever
+    /// their names, and none edits hidden ones, such as workflows.
+    pub(super) fn is_editable(&self, at: Location, is_built_in: bool) -> bool {
+        let is_manifest = |root: Node<'_>| {
+            let keys = ["apiVersion", "kind", "metadata"];
+            keys.iter().filter(|key| root.get(key).is_some()).count() > 1
+        };
+        if self
+            .document(at)
+            .and_then(|document| document.root())
+            .is_some_and(is_manifest)
+        {
+            return true;
+        }
+        let input = &self.inputs[self.map.shared(at).source.0 as usize];
+        let target = self
+            .map
+            .rendered
+            .project
+            .path_of(&resolved(Path::new(&*input.path)));
+        let path = target.as_deref().unwrap_or(&input.path);
+        let is_used = !matches!(
+            input.kind,
+            SourceKind::Manifest | SourceKind::Consumed | SourceKind::Configuration
+        );
+        let is_hidden = path
+            .split('/')
+            .any(|name| name.starts_with('.') && name != "..");
+        let is_template = path.split('/').any(|name| name == "templates");
+        let is_values = base_name(path).starts_with("values");
+        is_kustomization(Path::new(path))
+            || is_used && (is_values || is_template || is_built_in && !is_hidden)
     }
 
     /// Makes the changes with pointers that start at `base`.
