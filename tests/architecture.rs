@@ -23,7 +23,6 @@ const LAYERS: &[&[&str]] = &[
 
 /// The only module tree that can use each package. Packages that any module can use are not listed.
 const PACKAGES: &[(&str, &str)] = &[
-    ("aho_corasick", "checks/secrets/shape.rs"),
     ("anstream", "commands/terminal.rs"),
     ("anstyle", "report/paint.rs"),
     ("bumpalo", "helm/template/heap.rs"),
@@ -117,6 +116,7 @@ fn every_package_has_its_module() {
         .next()
         .unwrap();
     let shared_by_all = [
+        "aho-corasick",
         "data-encoding",
         "jiff",
         "memchr",

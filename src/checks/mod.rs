@@ -31,6 +31,8 @@ mod secrets;
 mod security;
 mod storage;
 
+pub(crate) use secrets::scan::{credentials_by_form, credentials_by_name, secret_data};
+
 use crate::rule::embedded::{self, Embedded};
 use crate::rule::{Check, Rule};
 

@@ -11,7 +11,7 @@ use super::directives::{TrackedDirective, Used};
 use super::file_policy::SetPolicies;
 use super::file_set::{FileSet, GroupedBy};
 use super::fixes::{FixResolver, document_at};
-use super::mask::Masks;
+use super::mask::Secrets;
 use super::purpose::Purposes;
 use super::{Input, Linter, chart_view};
 use crate::explain;
@@ -66,7 +66,6 @@ struct Text<'a> {
     path: Arc<str>,
     text: &'a str,
     lines: Lines<'a>,
-    masks: Masks,
 }
 
 impl<'a, 'r> FindingBuilder<'a, 'r> {
@@ -78,14 +77,12 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         policies: &'a SetPolicies<'a>,
         (file_set, purposes): (&FileSet, &'a Purposes<'a>),
     ) -> Self {
-        let mut masks = Masks::of([set, written], inputs, policies.map).into_iter();
         let text = |input: &'a Input| {
             let text = input.text.as_deref().unwrap_or_default();
             Text {
                 path: input.path.clone(),
                 text,
                 lines: Lines::new(text),
-                masks: masks.next().unwrap_or_default(),
             }
         };
         let marks = [(set, false), (written, true)]
@@ -154,12 +151,11 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         set: &ObjectSet<'_>,
         (index, mut violation): RuleViolation,
     ) -> Option<Finding> {
-        self.hide_secrets(index, &mut violation);
         let (rule, map) = (&self.linter.rules[index], self.policies.map);
         let pointer = pointer(set, &violation);
         let is_about_name = pointer.ends_with("/name")
             && (pointer != "/metadata/name" || rule.file.class == Some(Class::Name));
-        let fix = self.fix(&violation);
+        let fix = self.fix(rule, &violation);
         let node = violation
             .object
             .zip(violation.node)
@@ -207,7 +203,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
                     .is_some_and(|text| text.part.was_unbuilt),
             ..facts_of(rule)
         };
-        let place = self.masked_place(rule, violation.location);
+        let place = self.place(violation.location);
         let common = |text: Option<&str>| text.map(|text| self.text(text));
         Some(Finding {
             only_in: rendering.into_iter().collect(),
@@ -289,20 +285,6 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         )
     }
 
-    /// A custom rule can quote any value. Built-in rules do not quote secrets.
-    fn hide_secrets(&self, rule: usize, violation: &mut Violation) {
-        if !embedded::has(&self.linter.rules[rule].id) {
-            let text = &self.texts[violation.location.source.0 as usize];
-            for message in [&mut violation.message]
-                .into_iter()
-                .chain(&mut violation.help)
-            {
-                text.masks
-                    .hide_in(message, text.text, violation.location.span);
-            }
-        }
-    }
-
     fn name_of(&self, object: &Object<'_>) -> Arc<ObjectName> {
         let mut names = self.names.borrow_mut();
         let name = names.entry((object.source, object.root.id()));
@@ -338,6 +320,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
     pub(super) fn line_hashes<'f>(
         &self,
         findings: impl Iterator<Item = &'f Finding>,
+        secrets: &Secrets,
     ) -> BTreeMap<Arc<str>, BTreeMap<u32, String>> {
         let mut by_path: BTreeMap<&str, Vec<&Finding>> = BTreeMap::new();
         for finding in findings {
@@ -352,13 +335,8 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
                 .iter()
                 .map(|finding| finding.place.start.line)
                 .collect();
-            let secrets = findings
-                .iter()
-                .filter(|finding| *finding.group == *"secrets")
-                .map(|finding| Masks::one(finding.place.span()));
-            let masks: Vec<_> = secrets.chain([text.masks.clone()]).collect();
             let mut hashes = line_hashes(text.text, &lines);
-            hashes.retain(|_, hash| !masks.iter().any(|mask| mask.touches(hash.span)));
+            hashes.retain(|_, hash| !secrets.touches(&text.path, hash.span));
             let hashes = hashes.into_iter().map(|(line, hash)| (line, hash.text));
             Some((text.path.clone(), hashes.collect()))
         };
@@ -456,14 +434,12 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         used.chain(self.accepting.take()).collect()
     }
 
-    /// There is no fix if its edits would put a secret into the report, or change an excluded file.
-    fn fix(&self, violation: &Violation) -> Option<Box<Fix<Edit>>> {
+    /// There is no fix if its edits would change an excluded file, or one that is not for Kubernetes.
+    fn fix(&self, rule: &Rule, violation: &Violation) -> Option<Box<Fix<Edit>>> {
         let fix = violation.fix.as_ref()?;
         let edit = |(at, text): (Location, String)| {
-            let is_secret = self.texts[self.policies.map.shared(at).source.0 as usize]
-                .masks
-                .touches(at.span);
-            (!is_secret && !self.policies.map.is_excluded(at)).then(|| Edit {
+            let is_editable = self.fixes.is_editable(at, embedded::has(&rule.id));
+            (is_editable && !self.policies.map.is_excluded(at)).then(|| Edit {
                 location: self.place(at),
                 text,
             })
@@ -474,20 +450,6 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             applicability: fix.applicability,
             edits: edits.into_iter().map(edit).collect::<Option<_>>()?,
         }))
-    }
-
-    /// Resolves the location of a finding. The value that a rule about secrets marks is masked.
-    fn masked_place(&self, rule: &Rule, location: Location) -> ResolvedLocation {
-        let location = self.policies.map.shared(location);
-        let mut place = self.place(location);
-        let text = &self.texts[location.source.0 as usize];
-        let is_key = text.lines.is_followed_by(location.span, ':');
-        if *rule.group == *"secrets" && !is_key {
-            let mut excerpt = Arc::unwrap_or_clone(place.excerpt);
-            Masks::one(location.span).apply(&mut excerpt);
-            place.excerpt = Arc::new(excerpt);
-        }
-        place
     }
 
     /// Interns an excerpt.
@@ -510,8 +472,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             .shared(self.policies.map.resolve(location));
         let text = &self.texts[location.source.0 as usize];
         let (start, end) = text.lines.positions(location.span);
-        let mut excerpt = text.lines.excerpt(location.span, CONTEXT);
-        text.masks.apply(&mut excerpt);
+        let excerpt = text.lines.excerpt(location.span, CONTEXT);
         ResolvedLocation {
             path: text.path.clone(),
             start,
@@ -598,6 +559,7 @@ pub(super) fn facts_of(rule: &Rule) -> Facts {
     Facts {
         concern: rule.file.concern(),
         class: rule.file.class,
+        is_custom: !embedded::has(&rule.id),
         is_requested: true,
         ..Facts::default()
     }

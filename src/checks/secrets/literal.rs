@@ -4,7 +4,7 @@ use super::{names, shape};
 use crate::value::placeholder;
 
 /// Common option values.
-const CHOICES: &[&str] = &[
+pub(super) const CHOICES: &[&str] = &[
     "generate", "ignore", "always", "auto", "basic", "compat", "default", "disabled", "enabled",
     "false", "files", "never", "no", "none", "null", "off", "on", "optional", "required", "true",
     "yes", "bcrypt", "bearer", "cookie", "header", "jwt", "ldap", "oauth", "oauth2", "oidc",

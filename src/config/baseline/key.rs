@@ -142,10 +142,7 @@ fn value(finding: &Finding) -> Option<Arc<str>> {
     if finding.is_missing {
         return None;
     }
-    let excerpt = &finding.place.excerpt;
-    let [start, end] = [finding.place.start.byte, finding.place.end.byte]
-        .map(|byte| byte.saturating_sub(excerpt.start) as usize);
-    let text = excerpt.text.get(start..end)?;
+    let text = finding.place.marked()?;
     let short = text
         .char_indices()
         .nth(LONGEST)

@@ -105,7 +105,10 @@ impl Change<'_, '_> {
         let mut fields = self.image_changes(update.index);
         let (has_images, is_secret) = (
             !fields.is_empty(),
-            self.new.objects[update.index].kind.ends_with("Secret"),
+            self.new.objects[update.index]
+                .kind
+                .to_ascii_lowercase()
+                .ends_with("secret"),
         );
         for difference in update
             .differences
@@ -113,6 +116,7 @@ impl Change<'_, '_> {
             .filter(|difference| !(has_images && difference.path.ends_with("].image")))
         {
             let is_shown = !is_secret
+                && !difference.path.split('.').any(is_secret_key)
                 && difference
                     .path
                     .rsplit('.')
@@ -159,4 +163,10 @@ impl Change<'_, '_> {
             })
             .collect()
     }
+}
+
+/// Whether the values below a key might be those of a Secret that an operator or a chart creates.
+fn is_secret_key(key: &str) -> bool {
+    let key = key.to_ascii_lowercase();
+    ["stringdata", "secret", "secrets", "credentials"].contains(&&*key)
 }
