@@ -10,7 +10,19 @@
   always_run: true
   pass_filenames: false
   require_serial: true
-  stages: [pre-commit]
+  stages: [pre-commit, pre-push, manual]
+  minimum_pre_commit_version: "3.2.0"
+- id: seaworthy-system
+  name: seaworthy
+  description: Like the hook seaworthy, but runs the program that is already installed
+  entry: seaworthy check
+  args: [--since, HEAD, --format, full, --no-progress, --quiet]
+  language: system
+  verbose: true
+  always_run: true
+  pass_filenames: false
+  require_serial: true
+  stages: [pre-commit, pre-push, manual]
   minimum_pre_commit_version: "3.2.0"
 - id: seaworthy-all
   name: seaworthy on everything
@@ -18,6 +30,16 @@
   entry: seaworthy check
   args: [--format, full, --no-progress]
   language: rust
+  types: [text]
+  files: '(?x)(\.(ya?ml|json|tpl)$|(^|/)([Kk]ustomization|Chart\.lock|\.helmignore)$)'
+  pass_filenames: false
+  require_serial: true
+- id: seaworthy-all-system
+  name: seaworthy on everything
+  description: Like the hook seaworthy-all, but runs the program that is already installed
+  entry: seaworthy check
+  args: [--format, full, --no-progress]
+  language: system
   types: [text]
   files: '(?x)(\.(ya?ml|json|tpl)$|(^|/)([Kk]ustomization|Chart\.lock|\.helmignore)$)'
   pass_filenames: false

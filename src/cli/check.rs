@@ -188,7 +188,7 @@ fn versions(text: &str) -> Result<config::Versions, String> {
 impl Check {
     pub(super) fn into_options(self) -> config::Options {
         let format = self.format.unwrap_or_else(config::format_for_here);
-        let since = self.since.map(Since::Revision);
+        let since = self.since.map(config::since_for_here);
         config::Options {
             fix: self
                 .unsafe_fixes

@@ -25,7 +25,10 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     let threshold = configuration.threshold(options);
 
     let view = view(options);
-    let changed = run.past.as_ref().filter(|past| past.differs(discovery));
+    let changed = run
+        .past
+        .as_ref()
+        .filter(|past| since::has_changed(past, &linter, &run));
     if options.since.is_some() && changed.is_none() {
         return since::unchanged(options, &linter, &view);
     }
@@ -75,6 +78,9 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     }
     for output in &options.outputs {
         write(output, &report, &view).map_err(fail)?;
+    }
+    if let Some(past) = changed.filter(|_| options.quiet) {
+        super::hook::print_unchecked(&report, past);
     }
     let code = verdict(options, threshold, discovery, &report, &view);
     let has_gaps =

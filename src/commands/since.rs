@@ -3,13 +3,22 @@
 use std::sync::Arc;
 
 use super::output::write;
-use super::run::Run;
-use super::{CLEAN, Error, fail, terminal};
+use super::run::{Run, is_hook};
+use super::{CLEAN, Error, fail, hook, terminal};
 use crate::config::Options;
 use crate::finding::{Changes, Report};
 use crate::lint::Linter;
 use crate::report::View;
 use crate::source::{self, GitSnapshot, Since};
+
+/// Whether the change can affect any object.
+pub(super) fn has_changed(past: &GitSnapshot, linter: &Linter<'_>, run: &Run) -> bool {
+    past.differs(&run.discovery) || {
+        // Only rendering shows which other files matter.
+        drop(linter.renderings(&run.discovery));
+        past.differs_in(&run.discovery.project)
+    }
+}
 
 /// Writes empty reports when nothing has changed.
 pub(super) fn unchanged(options: &Options, linter: &Linter<'_>, view: &View) -> Result<u8, Error> {
@@ -24,7 +33,9 @@ pub(super) fn unchanged(options: &Options, linter: &Linter<'_>, view: &View) -> 
     for output in &options.outputs {
         write(output, &report, &quiet).map_err(fail)?;
     }
-    if !options.quiet {
+    if is_hook() {
+        hook::print_nothing_compared(&name(options));
+    } else if !options.quiet {
         terminal::print_stderr(format_args!(
             "no manifest has changed since {}",
             name(options)
@@ -55,6 +66,7 @@ fn name(options: &Options) -> String {
     match &options.since {
         Some(Since::Revision(word)) => format!("`{word}`"),
         Some(Since::MergeBase(word)) => format!("the merge base of `{word}` and `HEAD`"),
+        Some(Since::Range(from, to)) => format!("the merge base of `{from}` and `{to}`"),
         None => String::new(),
     }
 }

@@ -63,6 +63,8 @@ impl Configuration {
         let sources = discovery.sources.iter();
         let among = sources.filter(|source| source.kind == SourceKind::Configuration);
         let among = among.map(|source| PathBuf::from(&*source.path));
+        // The sources can be those of a commit that is not checked out.
+        let among = among.filter(|file| file.symlink_metadata().is_ok());
         let paths = options.paths.iter().filter(|path| path.as_os_str() != "-");
         let above = paths.flat_map(|path| nearest(&directory_around(path), &CONFIGURATION));
         let above = above.map(|file| relative_path(&current, &file));

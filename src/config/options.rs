@@ -147,6 +147,17 @@ pub fn format_for_here() -> Format {
     }
 }
 
+/// Interprets `--since`. For `HEAD`, the range of `pre-commit run --from-ref` or of a push takes precedence:
+/// <https://pre-commit.com/#pre-push>.
+#[must_use]
+pub fn since_for_here(revision: String) -> Since {
+    let variable = |name| std::env::var(name).ok().filter(|value| !value.is_empty());
+    match variable("PRE_COMMIT_FROM_REF").zip(variable("PRE_COMMIT_TO_REF")) {
+        Some((from, to)) if revision == "HEAD" => Since::Range(from, to),
+        _ => Since::Revision(revision),
+    }
+}
+
 /// How rules are listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Listing {
