@@ -8,6 +8,7 @@ mod coverage;
 mod diagnostics;
 mod directives;
 
+mod enforce;
 mod example;
 mod file_policy;
 mod file_set;
@@ -85,6 +86,7 @@ pub struct Linter<'r> {
     engine: Engine<'r>,
     /// Runs the rules that read the inputs of a build as they are written.
     as_written: Engine<'r>,
+    enforced: enforce::Enforced<'r>,
 
     hashes_lines: bool,
     history: History,
@@ -147,6 +149,7 @@ struct SetResult {
     existing: ObjectIndex,
 
     entries: Vec<Entry>,
+    secrets: mask::Secrets,
     line_hashes: BTreeMap<Arc<str>, BTreeMap<u32, String>>,
     /// The selectors that suppressed a finding.
     used: Vec<directives::Used>,
@@ -189,6 +192,7 @@ impl<'r> Linter<'r> {
                 .any(|policy| policy.selection.enables(rule, rules, Some(case)))
         });
         Self {
+            enforced: enforce::Enforced::new(rules, &policies),
             rules,
             policies,
             variants: Vec::new(),
@@ -439,6 +443,7 @@ impl<'r> Linter<'r> {
                 .into_iter()
                 .for_each(|existing| results.add_existing(existing));
         }
+        results.add_included(self.lint_included(project));
         results.add(coverage::of_unread(self, project.discovery));
         (results, seen)
     }
@@ -461,7 +466,7 @@ impl<'r> Linter<'r> {
                 .get_or_insert_default()
                 .not_compared
                 .insert(part.name.clone());
-            if self.policies.iter().any(Policy::is_enforcing) {
+            if self.is_enforcing() {
                 let reason = format!(
                     "{} could not be built at {}, so it cannot be compared",
                     part.name, base.name

@@ -84,6 +84,9 @@ impl Configuration {
         if !self.is_file() || contains(&central, &self) {
             return Ok(central);
         }
+        if central.fails_on_gaps() {
+            self.fail_on_gaps = Some(true);
+        }
         self.bases.retain(|base| !contains(&central, base));
         self.bases.insert(0, central);
         self.inherit();

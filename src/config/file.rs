@@ -217,17 +217,15 @@ impl Configuration {
         first.map_or(chain.len(), |index| index + 1)
     }
 
-    /// Returns `fail-on`. A file that `enforce` restricts can only make it stricter.
-    fn configured_fail_on(&self) -> Option<FailOn> {
+    /// Returns `fail-on`. A file that `enforce` restricts can only make it stricter, also if it is left at `default`.
+    fn configured_fail_on(&self, default: Severity) -> FailOn {
         let chain = self.chain();
         let (free, restricted) = chain.split_at(self.unrestricted());
         let last = |files: &[&Self]| files.iter().rev().find_map(|file| file.fail_on);
-        match (last(free), last(restricted)) {
-            (Some(FailOn::At(central)), Some(FailOn::At(own))) => {
-                Some(FailOn::At(central.min(own)))
-            }
+        match (last(free).unwrap_or(FailOn::At(default)), last(restricted)) {
+            (FailOn::At(central), Some(FailOn::At(own))) => FailOn::At(central.min(own)),
             (central, None | Some(FailOn::Never)) => central,
-            (_, own) => own,
+            (_, Some(own)) => own,
         }
     }
 
@@ -304,24 +302,26 @@ impl Configuration {
     /// Returns the lowest severity that fails the run, or `None` for `never`. The flag takes precedence.
     #[must_use]
     pub fn threshold(&self, options: &Options) -> Option<Severity> {
-        let own = || self.configured_fail_on();
-        match options.fail_on.or_else(own) {
+        let default = match options.since {
             // A comparison shows only new findings, so a warning is the change's own.
-            None if options.since.is_some() => Some(Severity::Warning),
-            None => Some(Severity::Error),
-            Some(FailOn::At(severity)) => Some(severity),
-            Some(FailOn::Never) => None,
+            Some(_) => Severity::Warning,
+            None => Severity::Error,
+        };
+        match options
+            .fail_on
+            .unwrap_or_else(|| self.configured_fail_on(default))
+        {
+            FailOn::At(severity) => Some(severity),
+            FailOn::Never => None,
         }
     }
 
-    /// Whether the run fails if something could not be checked.
+    /// Whether the run fails if something could not be checked. A file that `enforce` restricts cannot switch that off.
     #[must_use]
     pub fn fails_on_gaps(&self) -> bool {
-        self.chain()
-            .into_iter()
-            .rev()
-            .find_map(|file| file.fail_on_gaps)
-            .unwrap_or_default()
+        let chain = self.chain();
+        let last = |files: &[&Self]| files.iter().rev().find_map(|file| file.fail_on_gaps);
+        last(&chain[..self.unrestricted()]) == Some(true) || last(&chain) == Some(true)
     }
 
     /// Returns the baseline to use: `--baseline`, the default one, or a new file next to the configuration.

@@ -157,6 +157,21 @@ impl Policy {
         self.directory.as_deref()
     }
 
+    /// The indexes of the rules that `enforce` lists, once for each case.
+    pub fn enforced_rules(&self) -> impl Iterator<Item = usize> {
+        self.enforced.iter().map(|(rule, _)| *rule)
+    }
+
+    /// The same policy with only the enforced rules whose index passes a test.
+    #[must_use]
+    pub fn only_enforced(&self, is_kept: impl Fn(usize) -> bool) -> Self {
+        let mut policy = self.clone();
+        policy
+            .selection
+            .retain(|part| self.enforced.contains(part) && is_kept(part.0));
+        policy
+    }
+
     /// Disables the custom rules that only other configurations load.
     pub fn leave_out(&mut self, rules: &[Rule], is_foreign: impl Fn(&str) -> bool) {
         self.selection.leave_out(rules, is_foreign);

@@ -116,6 +116,11 @@ impl Selection {
             .retain(|(rule, _)| !is_foreign(&rules[*rule].id));
     }
 
+    /// Disables the parts that fail a test.
+    pub(super) fn retain(&mut self, is_kept: impl Fn(&Part) -> bool) {
+        self.chosen.retain(is_kept);
+    }
+
     /// Whether any part of the rule runs.
     #[must_use]
     pub fn has(&self, rule: usize, rules: &[Rule]) -> bool {

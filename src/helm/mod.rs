@@ -30,6 +30,7 @@ pub use error::{Error, ErrorKind};
 pub use remote::{CHART_CACHE, RemoteChart, shell_quoted};
 pub use render::expand;
 pub use set::SetKind;
+pub use template::has_varying_call;
 pub use usage::UnmatchedKey;
 pub use values::ValuesLayer;
 
@@ -79,6 +80,8 @@ pub struct Release {
     pub skip_schema_validation: bool,
     /// `--show-only`.
     pub show_only: Vec<String>,
+    /// Whether `${…}` in a value is a variable that only the cluster knows.
+    pub has_variables: bool,
 }
 
 impl Default for Release {
@@ -99,6 +102,7 @@ impl Default for Release {
             skip_tests: false,
             skip_schema_validation: false,
             show_only: Vec::new(),
+            has_variables: false,
         }
     }
 }
@@ -116,6 +120,8 @@ pub struct Rendering {
     pub steps: usize,
     /// The calls whose random or dated result is in the output.
     pub random: Vec<RandomValue>,
+    /// For each template, the first expression in which `lookup`, the time, a random value or a variable decides the output.
+    pub undecided: Vec<FileSpan>,
 }
 
 /// A call such as `randAlphaNum 16`, whose result changes with every rendering.

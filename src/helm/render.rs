@@ -153,6 +153,7 @@ impl<'a> Run<'_, 'a> {
             },
         );
         engine.has_missing_templates = !self.rendering.output.gaps.is_empty();
+        engine.has_variables = context.release.has_variables;
         self.parse(&mut engine)?;
         let mut files = Vec::new();
         for template in std::mem::take(&mut self.templates) {
@@ -161,6 +162,15 @@ impl<'a> Run<'_, 'a> {
                     self.execute(&mut engine, &template)?
                         .filter(|file| !file.name.ends_with("NOTES.txt")),
                 );
+                let file = &chart.files[template.file];
+                let place = |source| {
+                    context
+                        .locate(source)
+                        .unwrap_or_else(|| file.at(Span::default()))
+                };
+                self.rendering
+                    .undecided
+                    .extend(engine.undecided.take().map(place));
             }
         }
         context.spend(0)?;

@@ -307,15 +307,7 @@ fn depends_on_unknown(
             .is_some_and(|at| chart.incomplete.contains(text.rendering.path_of(at)))
     };
     let scalar = node.filter(|node| node.kind() == Kind::Scalar && violation.missing.is_none());
-    let origins = &output.origins;
-    let is_placeholder = |span| {
-        origins.within(span).any(|(_, id)| {
-            origins
-                .chain(id)
-                .any(|origin| origin.role == OriginRole::Placeholder)
-        })
-    };
-    if scalar.is_some_and(|scalar| is_placeholder(scalar.span())) {
+    if scalar.is_some_and(|scalar| text.is_placeholder(scalar.span())) {
         return true;
     }
     let compares_objects = rule.file.target.is_none() && !chart.incomplete.is_empty();

@@ -1,6 +1,7 @@
 //! For `--since` and `--diff-base`: finds out which findings the change under review causes.
 
 use std::collections::{HashMap, HashSet};
+use std::path::Path;
 use std::sync::Arc;
 
 use super::object_index::ObjectIndex;
@@ -8,7 +9,7 @@ use super::rendered::PartKey;
 use super::{Linter, history};
 use crate::config;
 use crate::finding::{Class, Confidence, Delivery, Evidence, Finding, ObjectName, Severity};
-use crate::source::{GitSnapshot, Project};
+use crate::source::{GitSnapshot, Project, resolved};
 
 /// The result of checking the commit that the change starts from.
 #[derive(Debug)]
@@ -45,6 +46,14 @@ impl Base {
             .filter(|old| old.facts.suppression.is_none())
             .map(|old| (field(old), old))
             .collect();
+        // A file is checked once, by its own path. A new link can bring it to where it is applied.
+        let linked: HashSet<_> = self.snapshot.newly_linked().into_iter().collect();
+        let is_newly_linked = |finding: &Finding| {
+            finding.facts.is_enforced && !linked.is_empty() && {
+                let file = resolved(Path::new(&*finding.place.path));
+                file.ancestors().any(|path| linked.contains(path))
+            }
+        };
         let mut existing = Vec::with_capacity(findings.len());
         for (finding, index) in findings.iter_mut().zip(counterparts) {
             let old = index.map(|index| &self.findings[index]);
@@ -59,6 +68,7 @@ impl Base {
                 confirm(linter, finding);
             }
             existing.push(match cause {
+                Cause::Existing(_) if is_newly_linked(finding) => None,
                 Cause::Existing(evidence) => Some(Arc::new(evidence)),
                 Cause::New | Cause::Broken => None,
             });

@@ -152,7 +152,7 @@ struct FileStats {
 fn entry(input: &Input, tree: &Tree, stats: &FileStats, why: &Arc<str>) -> Entry {
     let (outcome, reason) = match &input.text {
         Err(error) => (Outcome::NotUnderstood, error.message.clone()),
-        Ok(text) if is_ytt_template(text, tree) => (
+        Ok(text) if stats.objects == 0 && is_ytt_template(text, tree) => (
             Outcome::NotUnderstood,
             "ytt templates are not understood: run `ytt -f PATH | seaworthy check -`".to_owned(),
         ),

@@ -30,7 +30,7 @@ pub struct Variant {
 /// A variant and the engine for its rules.
 #[derive(Debug)]
 pub(super) struct VariantEngine<'r> {
-    own: &'r Variant,
+    pub(super) own: &'r Variant,
     engine: Engine<'r>,
 }
 

@@ -77,6 +77,7 @@ fn has_secrets_or_directives(text: &str) -> bool {
     let words = [
         "Secret",
         "secretGenerator",
+        "secretgenerator",
         "seaworthy",
         "checkov:",
         "trivy:",
@@ -99,7 +100,9 @@ pub(super) fn object_set<'t>(
     set.is_unbuilt = file_set.grouped_by == GroupedBy::Unbuilt;
     for (index, (input, tree)) in inputs.iter().zip(trees).enumerate() {
         let Ok(text) = &input.text else { continue };
-        if input.kind == SourceKind::Origin || is_ytt_template(text, tree) {
+        // In rendered text, a comment is only a comment.
+        let is_file = index < file_set.sources.len();
+        if input.kind == SourceKind::Origin || is_file && is_ytt_template(text, tree) {
             continue;
         }
         let source = SourceId(index as u32);
@@ -118,7 +121,7 @@ pub(super) fn object_set<'t>(
             if input.kind == SourceKind::Manifest && document.error().is_none() {
                 let objects = objects(source, document, templates.of(document)).into_iter();
                 let is_patch = |object: &Object<'_>| {
-                    index < file_set.sources.len()
+                    is_file
                         && (file_set.may_hold_patches && object.is_patch()
                             || object.is_hive_patch())
                 };

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use rayon::prelude::*;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::purpose::Purposes;
@@ -20,6 +21,8 @@ use crate::yaml::Syntax;
 pub(super) struct Rendered<'p> {
     pub(super) project: &'p Project,
     pub(super) roots: Vec<(Root, Vec<Part>)>,
+    /// With `enforce`: the bases and the charts, each rendered by itself.
+    pub(super) included: Vec<Part>,
     /// The discovered files by their paths in the project.
     files: FxHashMap<Arc<str>, KnownFile>,
     /// The sources whose objects are checked through renderings, and whether one of those is meant for production.
@@ -98,6 +101,7 @@ impl<'p> Rendered<'p> {
         let mut rendered = Self {
             project,
             roots: Vec::new(),
+            included: Vec::new(),
             files: FxHashMap::default(),
             consumed: FxHashMap::default(),
         };
@@ -144,7 +148,9 @@ impl<'p> Rendered<'p> {
             rendered.add(root, linter);
         }
         rendered.name_parts();
-
+        if linter.is_enforcing() {
+            rendered.included = rendered.render_included(&renderer, &candidates);
+        }
         rendered
     }
 
@@ -270,6 +276,41 @@ impl<'p> Rendered<'p> {
     /// The discovered files with their paths in the project, in no order.
     pub(super) fn files(&self) -> impl Iterator<Item = (&Arc<str>, &KnownFile)> {
         self.files.iter()
+    }
+
+    /// Renders each requested chart, and the kustomizations that are only rendered as a part of others.
+    fn render_included(&self, renderer: &Renderer<'_>, candidates: &[Candidate]) -> Vec<Part> {
+        let tops = self.roots.iter().filter(|(root, parts)| {
+            root.start != Start::Chart && parts.iter().any(|part| part.unit.owner.is_none())
+        });
+        let tops: FxHashSet<_> = tops.map(|(root, _)| &root.files[0]).collect();
+        let paths = candidates.par_iter().map(|candidate| &candidate.path);
+        let paths = paths.filter(|path| !tops.contains(path) && self.project.is_requested(path));
+        let parts = paths.filter_map(|path| {
+            let (directory, name) = path.rsplit_once('/').unwrap_or(("", path));
+            let file = self.files.get(path)?;
+            let rendering = match file.kind {
+                SourceKind::Kustomization => renderer.kustomization(directory),
+                SourceKind::Chart if name == "Chart.yaml" => renderer.chart(directory),
+                _ => return None,
+            };
+            Some(Part {
+                unit: Unit {
+                    rendering,
+                    owner: None,
+                    parent: None,
+                    destination: None,
+                },
+                name: file.path.clone(),
+                file: file.path.clone(),
+                purpose: FilePurpose::default(),
+                was_unbuilt: false,
+                is_requested: true,
+                is_replaced: false,
+                starts_at_chart: false,
+            })
+        });
+        parts.collect()
     }
 
     /// Gives each part the shortest name that no other part has.

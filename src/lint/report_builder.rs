@@ -3,10 +3,10 @@
 use rustc_hash::FxHashSet;
 
 use super::directives::{self, Used};
-
+use super::mask::Secrets;
 use super::object_index::ObjectIndex;
 use super::{Linter, SetResult, finding_builder, merge, unused_ignores};
-use crate::finding::{Coverage, Entry, Report};
+use crate::finding::{Coverage, Entry, Finding, Report};
 
 /// The results of the sets so far.
 #[derive(Debug, Default)]
@@ -18,6 +18,9 @@ pub(super) struct ReportBuilder {
     entries: Vec<Entry>,
     used: FxHashSet<Used>,
     users: merge::Users,
+    secrets: Secrets,
+    /// The findings of enforced rules in files and bases by themselves.
+    included: Vec<Finding>,
 }
 
 impl ReportBuilder {
@@ -34,8 +37,23 @@ impl ReportBuilder {
 
         self.entries.extend(outcome.entries);
         self.used.extend(outcome.used);
+        self.secrets.add(outcome.secrets);
         for (file, name) in outcome.users {
             self.users.entry(file).or_default().insert(name);
+        }
+    }
+
+    /// Adds the results of [`Linter::lint_included`].
+    pub(super) fn add_included(&mut self, results: Vec<SetResult>) {
+        for result in results {
+            self.included.extend(result.findings);
+            self.add(SetResult {
+                entries: result.entries,
+                line_hashes: result.line_hashes,
+                secrets: result.secrets,
+                used: result.used,
+                ..SetResult::default()
+            });
         }
     }
 
@@ -61,6 +79,7 @@ impl ReportBuilder {
         self.existing.keep_missing(findings);
         findings.extend(unused_ignores::findings(linter));
         merge::merge_rendered(findings, &self.users);
+        super::enforce::add_unreported(findings, self.included);
         findings.sort_by(|left, right| {
             finding_builder::order(left).cmp(&finding_builder::order(right))
         });
@@ -79,6 +98,7 @@ impl ReportBuilder {
         report
             .sets
             .sort_by(|left, right| (&left.set, &left.inputs).cmp(&(&right.set, &right.inputs)));
+        self.secrets.mask(&mut report);
         (report, self.existing)
     }
 }

@@ -11,6 +11,7 @@ use super::file_set::{DuplicateObject, FileSet, GroupedBy};
 use super::finding_builder::FindingBuilder;
 
 use super::load::{as_written, describe_renderings, object_set, values_files};
+use super::mask::Secrets;
 use super::object_index::ObjectIndex;
 use super::purpose::Purposes;
 use super::rendered::Rendered;
@@ -129,10 +130,6 @@ pub(super) fn lint(
     outcome.findings.extend(of_directives);
     // They stay until all sets are done.
     outcome.findings.shrink_to_fit();
-
-    if linter.hashes_lines {
-        outcome.line_hashes = builder.line_hashes(outcome.findings.iter());
-    }
     outcome.used = builder.used();
 
     outcome.existing = ObjectIndex::of(&set);
@@ -145,7 +142,13 @@ pub(super) fn lint(
     }
     outcome.entries = coverage::of_set(inputs, trees, &set, &not_evaluated, &name, &map);
     outcome.entries.extend(diagnostics::gaps(&map, inputs));
-
+    outcome
+        .entries
+        .extend(linter.enforced.gaps(&set, inputs, &map));
+    outcome.secrets = Secrets::of([&set, &written], inputs, &map, &outcome);
+    if linter.hashes_lines {
+        outcome.line_hashes = builder.line_hashes(outcome.findings.iter(), &outcome.secrets);
+    }
     for part in &file_set.parts {
         let files = part.unit.rendering.consumed().iter();
         outcome
@@ -202,6 +205,7 @@ fn lint_remote_change(
             &mut outcome,
         );
         outcome.used = builder.used();
+        outcome.secrets = Secrets::of([&set, &written], inputs, &map, &outcome);
     }
     outcome
 }

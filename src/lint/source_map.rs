@@ -358,6 +358,13 @@ impl MappedText<'_> {
         links.collect()
     }
 
+    /// Whether a span of the output has a stand-in for a random, dated or missing value.
+    pub(super) fn is_placeholder(&self, span: Span) -> bool {
+        let origins = &self.rendering.output.origins;
+        let mut all = origins.within(span).flat_map(|(_, id)| origins.chain(id));
+        all.any(|origin| origin.role == OriginRole::Placeholder)
+    }
+
     pub(super) fn copied_from(&self, span: Span) -> Option<Location> {
         let origins = &self.rendering.output.origins;
         let (range, id) = origins

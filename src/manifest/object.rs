@@ -194,7 +194,8 @@ impl<'t> Object<'t> {
     /// <https://github.com/openshift/hive/blob/master/docs/syncset.md>.
     #[must_use]
     pub fn is_hive_patch(&self) -> bool {
-        self.root.get("patch").is_some() && self.root.get("name").is_some()
+        let has = |key| self.root.get(key).is_some();
+        has("patch") && has("name") && !has("metadata")
     }
 
     /// Returns whether the object is an OpenShift DeploymentConfig, whose pod template is used unchanged.

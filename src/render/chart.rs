@@ -209,6 +209,10 @@ impl Job<'_> {
                 message,
             ))));
         }
+        install.release.has_variables |= install
+            .inline
+            .iter()
+            .any(|inline| inline.text.contains("${"));
         let release = &mut install.release;
         self.settings.describe_cluster(chart, release);
         release
@@ -223,6 +227,7 @@ impl Job<'_> {
             errors,
             incomplete,
             random,
+            undecided,
             ..
         } = self.renderer.render_chart(chart, release);
         for file in output.files.iter().filter(|file| file.contains(".tgz/")) {
@@ -238,6 +243,10 @@ impl Job<'_> {
             .chart
             .get_or_insert_default()
             .add(chart, incomplete, locate);
+        let undecided = undecided
+            .iter()
+            .map(|place| chart_findings::of_undecided(place, locate));
+        rendering.undecided.extend(undecided);
         if !self.settings.is_exact {
             let unused = chart.unused_values(&install.release.values);
             rendering.warnings.extend(

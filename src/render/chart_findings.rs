@@ -6,7 +6,7 @@ use std::sync::{Arc, OnceLock};
 use super::{Diagnostic, Settings};
 use crate::helm::{self, Chart, ErrorKind, FileSpan, RandomValue, Release, UnmatchedKey};
 use crate::schema::{self, NEWEST, OLDEST};
-use crate::span::Location;
+use crate::span::{Gap, Location};
 use crate::value::Version;
 
 /// The ID of the rule that reports what Helm refuses to render.
@@ -206,6 +206,15 @@ pub(super) fn of_undefined(key: &UnmatchedKey, locate: &mut Locate<'_>) -> Diagn
         format!("`{}` is not defined in `values.yaml`", key.path),
         help,
     )
+}
+
+pub(super) fn of_undecided(place: &FileSpan, locate: &mut Locate<'_>) -> Gap {
+    Gap {
+        location: locate(place),
+        reason:
+            "the output depends on `lookup`, the time, a random value or a variable of the cluster"
+                .to_owned(),
+    }
 }
 
 /// One diagnostic per file. `has_cluster` says whether `lookup` works; it does not in Argo CD.

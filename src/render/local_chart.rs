@@ -32,6 +32,7 @@ struct Variant<'v> {
     is_authors: bool,
     /// Whether the defaults might be incomplete on purpose, for example because the project has other values for the chart.
     expects_values: bool,
+    includes_crds: bool,
 }
 
 impl Renderer<'_> {
@@ -102,6 +103,7 @@ impl Renderer<'_> {
             values: &given,
             is_authors: given.is_empty(),
             expects_values: false,
+            includes_crds: false,
         };
         if !given.is_empty() {
             return vec![self.variant(variant)];
@@ -168,6 +170,17 @@ impl Renderer<'_> {
         all
     }
 
+    /// Renders the chart in a directory with its defaults and with `crds/`, even if it is a dependency or needs values.
+    pub fn chart(&self, directory: &str) -> Arc<Rendering> {
+        self.variant(Variant {
+            directory,
+            values: &[],
+            is_authors: true,
+            expects_values: true,
+            includes_crds: true,
+        })
+    }
+
     fn variant(&self, variant: Variant<'_>) -> Arc<Rendering> {
         self.cached(variant, |files| {
             let chart = self.cache.charts.get(variant.directory, files, |files| {
@@ -215,6 +228,7 @@ impl Renderer<'_> {
         // A short name, so that names derived from it are not too long only because of it.
         let mut release = Release {
             name: "release".to_owned(),
+            include_crds: variant.includes_crds,
             ..Release::default()
         };
         for file in variant.values {
@@ -231,6 +245,7 @@ impl Renderer<'_> {
             errors,
             incomplete,
             random,
+            undecided,
             ..
         } = self.render_chart(chart, &release);
         // Only files that play a part are kept. Others, such as those in `crds/`, are checked as they are written.
@@ -292,6 +307,10 @@ impl Renderer<'_> {
                 .map(|key| chart_findings::of_unused(chart, key, locate)),
         );
         warnings.extend(chart_findings::of_random(chart, &random, true, locate));
+        let undecided = undecided
+            .iter()
+            .map(|place| chart_findings::of_undecided(place, locate));
+        rendering.undecided = undecided.collect();
         let info = rendering.chart.insert(ChartInfo {
             is_authors: variant.is_authors,
             values_file: variant.values.last().map(|file| file.path.clone()),
@@ -305,18 +324,23 @@ impl Renderer<'_> {
             ..ChartInfo::default()
         });
         info.add(chart, incomplete, locate);
-        let archived = rendering
-            .output
-            .files
-            .iter()
-            .filter(|path| path.contains(".tgz/"));
-        rendering.archived.extend(archived.map(|path| {
-            (
-                path.clone(),
-                chart.text_of(path).unwrap_or_default().to_owned(),
-            )
-        }));
+        keep_archived(rendering, chart);
     }
+}
+
+/// Keeps the texts of the files that the output has from archives.
+fn keep_archived(rendering: &mut Rendering, chart: &Chart) {
+    let archived = rendering
+        .output
+        .files
+        .iter()
+        .filter(|path| path.contains(".tgz/"));
+    rendering.archived.extend(archived.map(|path| {
+        (
+            path.clone(),
+            chart.text_of(path).unwrap_or_default().to_owned(),
+        )
+    }));
 }
 
 /// Turns errors into findings and one gap. Returns whether the chart only lacks values.
@@ -377,6 +401,7 @@ fn without_objects(rendering: &Rendering) -> Rendering {
         directory: rendering.directory.clone(),
         anchor: rendering.anchor,
         warnings: rendering.warnings.clone(),
+        undecided: rendering.undecided.clone(),
         archived: rendering.archived.clone(),
         chart: rendering.chart.clone(),
         ..Rendering::default()

@@ -28,7 +28,7 @@ use serde::Deserialize;
 use crate::helm::RemoteChart;
 use crate::kustomize::{self, Removal};
 use crate::source::ProjectFiles;
-use crate::span::{Location, RenderedText};
+use crate::span::{Gap, Location, RenderedText};
 use job::{Inputs, Job};
 
 pub(crate) use cache::Memo;
@@ -69,6 +69,8 @@ pub struct Rendering {
     pub retyped: Vec<Location>,
     /// Whether values that only the cluster has might change the objects.
     pub is_partial: bool,
+    /// The places at which a real installation can take another path. They are gaps for enforced rules.
+    pub undecided: Vec<Gap>,
     /// The files whose objects are in the output, or that changed them. Sorted.
     pub inputs: Vec<Arc<str>>,
     /// The charts from elsewhere that it needs, downloaded or not.

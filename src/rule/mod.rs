@@ -10,6 +10,7 @@ mod diagnostic;
 pub mod embedded;
 pub mod engine;
 pub mod example;
+mod fields;
 mod file;
 mod fix;
 mod flags;
@@ -35,6 +36,7 @@ pub use context::{
 };
 pub use custom::CustomRule;
 pub use diagnostic::{Diagnostic, OptionalText};
+pub use fields::Fields;
 pub use file::{
     Case, Cases, Default, DetailedExample, Example, Examples, Predicate, Reads, RuleFile, Target,
     When, Workloads,

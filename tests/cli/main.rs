@@ -7,8 +7,10 @@
 
 mod baseline;
 mod custom_rules;
+mod enforce;
 mod fair_change;
 mod formats;
+mod hook;
 mod import;
 mod input;
 mod nested;

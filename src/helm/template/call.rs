@@ -5,6 +5,7 @@ use super::functions::{Call, Dialect, Function, method};
 use super::scope::{Executed, Scope};
 use super::syntax::{Base, Operand, Pipeline};
 use super::value::{Data, ListKind, MapKind, Value};
+use super::variation::{self, Variation};
 use crate::helm::ErrorKind;
 use crate::span::Span;
 
@@ -89,7 +90,24 @@ impl<'a> Engine<'a> {
         Ok(value)
     }
 
+    /// Evaluates a command. Its result varies as much as anything that it reads.
     fn command(
+        &mut self,
+        scope: &mut Scope<'_, 'a>,
+        command: &Command<'_, 'a>,
+    ) -> Executed<Value<'a>> {
+        let outer = self
+            .heap
+            .variation
+            .replace(command.piped.unwrap_or_default().source.variation);
+        let mut value = self.evaluate(scope, command)?;
+        self.read(value);
+        value.source.variation = self.heap.variation.get();
+        self.heap.vary(outer);
+        Ok(value)
+    }
+
+    fn evaluate(
         &mut self,
         scope: &mut Scope<'_, 'a>,
         command: &Command<'_, 'a>,
@@ -150,6 +168,7 @@ impl<'a> Engine<'a> {
             .enumerate()
             .peekable();
         while let Some((index, name)) = names.next() {
+            self.read(value);
             let command = if names.peek().is_some() {
                 &bare
             } else {
@@ -230,6 +249,9 @@ impl<'a> Engine<'a> {
             )?);
         }
         self.check_limits(scope, span)?;
+        if matches!(name, "include" | "tpl") && args[0].varies() {
+            self.undecided_at(scope, span);
+        }
         match name {
             "include" => {
                 return self.include(
@@ -251,6 +273,19 @@ impl<'a> Engine<'a> {
             site,
         });
         self.check_limits(scope, span)?;
+        let variation = variation::of_call(name, &args, self.heap.variation.get());
+        self.heap.vary(variation);
+        if variation::is_mutation(name) {
+            self.mutations += 1;
+            // The value of `set` carries its variation into the map.
+            if args[1..]
+                .iter()
+                .take(if name == "set" { 1 } else { usize::MAX })
+                .any(Value::varies)
+            {
+                self.undecided_at(scope, span);
+            }
+        }
         match result {
             Ok(value) => Ok(value),
             Err(_) if name == "required" && self.skips_required => Ok(self.unknown(site)),
@@ -284,8 +319,16 @@ impl<'a> Engine<'a> {
         command: &Command<'_, 'a>,
     ) -> Executed<Value<'a>> {
         let mut value = Value::default();
-        for operand in command.arguments {
+        for (index, operand) in command.arguments.iter().enumerate() {
             value = self.command(scope, &Command::bare(operand, command.dot))?;
+            if value.varies() && index + 1 < command.count() {
+                self.heap.vary(Variation::Any);
+                // A later operand can change a map.
+                let mut later = command.arguments[index + 1..].iter();
+                if later.any(|operand| matches!(operand.base, Base::Pipeline(_))) {
+                    self.undecided_at(scope, command.span());
+                }
+            }
             if value.is_true() == stop_at || value.is_unknown() {
                 return Ok(value);
             }

@@ -13,6 +13,7 @@ use super::scope::{Executed, Scope};
 use super::syntax::{Branch, Node, Pipeline, Template};
 use super::text::{Role, Source, Text, TextBuilder, to_bytes};
 use super::value::{Data, Value};
+use super::variation::{Variation, are_blank};
 use crate::helm::ErrorKind;
 use crate::span::Span;
 
@@ -49,6 +50,12 @@ pub(crate) struct Engine<'a> {
     pub missing_key_is_error: bool,
     /// How often a placeholder was made, or a branch was skipped because of one.
     pub unknowns: usize,
+    /// Whether a value with `${` has a variable that only the cluster knows.
+    pub has_variables: bool,
+    /// The first expression whose outcome might differ in a real installation, and change more than characters.
+    pub undecided: Option<Source>,
+    /// How often a map was changed.
+    pub(super) mutations: usize,
     pub(super) heap: &'a Heap,
     pub(super) dialect: Dialect,
     pub(super) depth: usize,
@@ -71,6 +78,9 @@ impl<'a> Engine<'a> {
             skips_required: false,
             missing_key_is_error: false,
             unknowns: 0,
+            has_variables: false,
+            undecided: None,
+            mutations: 0,
             heap,
             dialect,
             depth: 0,
@@ -249,7 +259,7 @@ impl<'a> Engine<'a> {
     ) -> Executed<Flow> {
         self.depth += 1;
         let mut flow = Flow::Next;
-        for node in nodes {
+        for (index, node) in nodes.iter().enumerate() {
             match node {
                 Node::Text(span) => {
                     let text = &scope.unit.text;
@@ -265,6 +275,15 @@ impl<'a> Engine<'a> {
                 Node::If(branch) | Node::With(branch) | Node::Range(branch) => {
                     let outer = scope.variables.len();
                     let value = self.pipeline(scope, &branch.pipeline, dot)?;
+                    // If the whole file is optional and is rendered, no other outcome has anything to check.
+                    let is_whole_file = value.varies()
+                        && self.depth == 1
+                        && matches!(node, Node::If(_))
+                        && value.is_true()
+                        && out.text.trim().is_empty()
+                        && are_blank(&branch.otherwise, scope)
+                        && are_blank(&nodes[index + 1..], scope);
+                    let mutations = self.mutations;
                     flow = match node {
                         _ if value.is_unknown() => {
                             self.unknowns += 1;
@@ -275,6 +294,9 @@ impl<'a> Engine<'a> {
                         Node::With(_) => self.nodes(scope, &branch.body, value, out)?,
                         _ => self.nodes(scope, &branch.body, dot, out)?,
                     };
+                    if value.varies() && !(is_whole_file && self.mutations == mutations) {
+                        self.undecided_at(scope, branch.pipeline.span);
+                    }
                     scope.variables.truncate(outer);
                 }
                 Node::Template {
@@ -321,7 +343,11 @@ impl<'a> Engine<'a> {
         out: &mut TextBuilder,
     ) -> Executed<()> {
         let value = self.pipeline(scope, pipeline, dot)?;
+        let outer = self.heap.variation.take();
         if pipeline.variables.is_empty() && self.heap.spend_walk(value, 0) {
+            if self.heap.variation.get() == Variation::Any {
+                self.undecided_at(scope, pipeline.span);
+            }
             let text = if value.is_nil() {
                 Text::new(NO_VALUE, value.source.derived())
             } else {
@@ -330,6 +356,7 @@ impl<'a> Engine<'a> {
             let frame = self.frame(scope, pipeline.span);
             self.write(out, text.text, &text, 0, frame);
         }
+        self.heap.vary(outer);
         self.check_limits(scope, pipeline.span)
     }
 

@@ -10,6 +10,7 @@ pub(super) use bumpalo::collections::Vec as HeapVec;
 
 use super::text::{Source, Text, TextBuilder};
 use super::value::{Data, Entry, List, ListKind, Map, MapKind, Str, Value};
+use super::variation::Variation;
 
 /// A step is one operand, one visited value or [`BYTES_PER_STEP`] bytes.
 const MAX_STEPS: usize = 20_000_000;
@@ -21,6 +22,8 @@ pub(super) const MAX_DEPTH: usize = 200;
 #[derive(Debug, Default)]
 pub(crate) struct Heap {
     bump: Bump,
+    /// The greatest variation of the values that the current operand has read.
+    pub(super) variation: Cell<Variation>,
     steps: Cell<usize>,
 }
 
@@ -42,6 +45,7 @@ impl Heap {
 
     /// Counts a walk over all of a value. If this succeeds, the value is finite and can be walked without further checks.
     pub(crate) fn spend_walk(&self, value: Value<'_>, depth: usize) -> bool {
+        self.vary(value.source.variation);
         self.descend(depth)
             && match value.data {
                 Data::Str(text) | Data::Bytes(text) => self.spend_bytes(text.text.len()),

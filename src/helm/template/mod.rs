@@ -14,6 +14,7 @@ mod scope;
 mod syntax;
 mod text;
 mod value;
+mod variation;
 mod written;
 mod yaml;
 
@@ -26,4 +27,5 @@ pub(super) use scope::Failure;
 pub(super) use syntax::{Base, Branch, Node, Operand, Pipeline, Template};
 pub(super) use text::{Role, Source, Text, TextBuilder, from_bytes};
 pub(super) use value::{Data, Entry, ListKind, Map, MapKind, StructType, Value};
+pub use variation::has_varying_call;
 pub(super) use written::{Content, Written, WrittenEntry, yaml_error};

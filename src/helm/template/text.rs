@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::ops::Range;
 
+use super::variation::Variation;
 use crate::span::Span;
 
 /// Upper limit for one string and its segments, in bytes.
@@ -33,6 +34,7 @@ pub(crate) struct Source {
     pub role: Role,
     /// Whether the text is a copy of the span, byte for byte.
     pub is_verbatim: bool,
+    pub variation: Variation,
 }
 
 impl Source {
@@ -43,6 +45,7 @@ impl Source {
             span: Span::default(),
             role,
             is_verbatim: true,
+            variation: Variation::None,
         }
     }
 

@@ -6,6 +6,7 @@ use crate::kustomize::to_json;
 use crate::kustomize::{Data, Value};
 use crate::render::job::{Job, Result, Stop};
 use crate::render::values;
+use crate::span::Gap;
 
 /// The most bytes of Applications that one set produces.
 const MAX_OUTPUT: usize = 16 << 20;
@@ -23,6 +24,14 @@ pub(in crate::render) fn application_set(
             .iter()
             .any(|option| option.text() == "missingkey=error"),
     };
+    if engine.is_go
+        && let Some(template) = varying_template(spec)
+    {
+        job.rendering.undecided.push(Gap {
+            location: job.builder.location(template.origin),
+            reason: "the Applications depend on the time or a random value".to_owned(),
+        });
+    }
     let (mut applications, mut output) = (Vec::new(), 0);
     for generator in spec.items_of("generators") {
         let Some(mut template) = spec.get("template").cloned() else {
@@ -47,6 +56,19 @@ pub(in crate::render) fn application_set(
         }
     }
     Ok(applications)
+}
+
+/// The first string whose Go template can give another result in Argo CD.
+fn varying_template(value: &Value) -> Option<&Value> {
+    let entries = value.entries().iter();
+    let mut keys = entries.clone().map(|entry| &*entry.key);
+    if helm::has_varying_call(value.text()) || keys.any(helm::has_varying_call) {
+        return Some(value);
+    }
+    entries
+        .map(|entry| &entry.value)
+        .chain(value.items())
+        .find_map(varying_template)
 }
 
 fn application(

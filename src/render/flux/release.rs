@@ -7,6 +7,7 @@ use crate::kustomize::{Data, Value};
 use crate::render::chart::Install;
 use crate::render::job::{Job, Result, Stop};
 use crate::render::paths;
+use crate::span::Gap;
 
 /// The longest name that Helm allows for a release.
 const MAX_NAME: usize = 53;
@@ -257,6 +258,10 @@ fn referenced_value(job: &mut Job<'_>, reference: &Value) -> Result<Option<Value
         )),
         _ => {
             job.rendering.is_partial = true;
+            job.rendering.undecided.push(Gap {
+                location: job.builder.location(reference.origin),
+                reason: format!("the values in {kind} `{name}` are not read"),
+            });
             Ok(None)
         }
     }
