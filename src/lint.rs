@@ -1,4 +1,4 @@
-//! The pipeline, from the discovered files to a report. [`Linter::observe`] lists its steps.
+//! The pipeline, from the discovered files to a report. `pipeline.rs` has its steps.
 
 mod cache;
 mod chart_view;
@@ -21,6 +21,7 @@ mod load;
 mod mask;
 mod merge;
 mod object_index;
+mod pipeline;
 mod purpose;
 mod rendered;
 mod report_builder;
@@ -33,41 +34,35 @@ mod unused_ignores;
 mod visibility;
 
 use std::collections::BTreeMap;
-use std::mem;
+
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::sync::atomic::AtomicUsize;
-
-use rayon::prelude::*;
 
 use crate::config::{Baseline, DeclaredCluster, Policy};
 use crate::explain;
 use crate::finding::{
-    Concern, Entry, FilePurpose, FileSetInfo, Finding, Report, ResolvedLocation, RuleInfo,
+    Entry, FilePurpose, FileSetInfo, Finding, Report, ResolvedLocation, RuleInfo,
 };
 use crate::helm::HelmVersion;
 use crate::manifest::{Cluster, ObjectSet};
 use crate::render::{RenderCache, Rendering};
 use crate::rule::Rule;
 use crate::rule::engine::Engine;
-use crate::source::{
-    Discovery, GitSnapshot, Project, ProjectFiles, ReadError, SourceKind, resolved,
-};
+use crate::source::{Discovery, Project, ReadError, SourceKind};
 use crate::span::{Location, SourceId};
 use crate::value::Date;
 use crate::yaml::Syntax;
-use charts::Charts;
+
 use comparison::Base;
 use file_policy::VariantEngine;
 use file_set::{FileSet, GroupedBy};
 use history::History;
 use kinds::DefinitionScan;
-use load::{parse, read};
+use load::parse;
 use object_index::ObjectIndex;
 use purpose::Purposes;
-use rendered::{KnownFile, Part, Rendered};
+use rendered::Rendered;
 use report_builder::ReportBuilder;
-use requested::RequestedPaths;
 
 pub use cache::ResultCache;
 pub use example::run_example;
@@ -130,14 +125,11 @@ pub type Observer<'o, T> = dyn Fn(&ObjectSet<'_>, &str, &PlaceOf<'_>) -> T + Syn
 /// Resolves a location in a set to a file, line and column.
 pub type PlaceOf<'p> = dyn Fn(Location) -> ResolvedLocation + 'p;
 
-/// How many sets are checked before their results are merged. Until then, the results take twice the memory.
-const BATCH_SIZE: usize = 256;
-
 /// The project, ready to be checked.
 struct Loaded<'p> {
     discovery: &'p Discovery,
-    rendered: &'p Rendered<'p>,
-    purposes: &'p Purposes<'p>,
+    rendered: Rendered<'p>,
+    purposes: Purposes<'p>,
     scan: DefinitionScan,
 }
 
@@ -299,231 +291,6 @@ impl<'r> Linter<'r> {
         self
     }
 
-    /// Checks the requested files, with the other discovered files as context. `progress` is called from any thread with the number
-    /// of sources that were just finished.
-    #[must_use]
-    pub fn lint(&self, discovery: &Discovery, progress: &(dyn Fn(usize) + Sync)) -> Report {
-        self.observe(discovery, progress, &|_, _, _| ()).0
-    }
-
-    /// As [`Self::lint`], and also returns what `observer` returns for each set, in the order of the sets.
-    pub fn observe<T: Send>(
-        &self,
-        discovery: &Discovery,
-        progress: &(dyn Fn(usize) + Sync),
-        observer: &Observer<'_, T>,
-    ) -> (Report, Vec<T>) {
-        let (mut rendered, scans) = self.render(discovery);
-        let purposes = Purposes::new(self, &mut rendered);
-        let scan = DefinitionScan::of(scans, &rendered, &purposes, self.results);
-        let sets = FileSet::all(self, discovery, &rendered);
-        let project = Loaded {
-            discovery,
-            rendered: &rendered,
-            purposes: &purposes,
-            scan,
-        };
-        let requested = RequestedPaths::of(discovery, &rendered);
-        let (located, seen) = self.check(&project, &sets, &requested, progress, observer);
-        let (mut report, _) = located.merge(self);
-        requested.select(&mut report, &sets);
-        let existing = self.compare(&mut report, &rendered);
-        visibility::decide(self, &mut report, existing);
-        report.likely_template = purposes.likely_template(&report.findings, &discovery.charts);
-        (report, seen)
-    }
-
-    /// Checks the commit that a change starts from. Later runs hide what it already had. `name` is how messages call it.
-    pub fn lint_past(
-        &mut self,
-        past: &Discovery,
-        snapshot: &Arc<GitSnapshot>,
-        name: String,
-        today: &Project,
-    ) {
-        self.history = History::Recording(Default::default());
-        let (mut rendered, scans) = self.render(past);
-        let purposes = Purposes::new(self, &mut rendered);
-        let scan = DefinitionScan::of(scans, &rendered, &purposes, self.results);
-        let sets = FileSet::all(self, past, &rendered);
-        let project = Loaded {
-            discovery: past,
-            rendered: &rendered,
-            purposes: &purposes,
-            scan,
-        };
-        let requested = RequestedPaths::of(past, &rendered);
-        let (located, _) = self.check(&project, &sets, &requested, &|_| (), &|_, _, _| ());
-        let (Report { findings, .. }, objects) = located.merge(self);
-        let unparsed = findings
-            .iter()
-            .filter(|finding| finding.facts.concern == Concern::Syntax);
-        let unbuilt = rendered
-            .parts()
-            .filter(|part| !part.is_built())
-            .map(Part::key);
-        let unbuilt = unbuilt
-            .chain(unparsed.map(|finding| (finding.place.path.clone(), None)))
-            .collect();
-        self.base = Some(Base {
-            name,
-            snapshot: snapshot.clone(),
-            project: past.project.clone(),
-            findings,
-            objects,
-            unbuilt,
-        });
-        self.history.start_comparing(&|path| {
-            let bytes = today
-                .read(&today.path_of(&resolved(Path::new(path)))?)
-                .ok()?;
-            Some(String::from_utf8_lossy(&bytes).into_owned())
-        });
-    }
-
-    /// Runs the rules on each set that can affect the requested findings, and moves each finding to the place to edit.
-    fn check<T: Send>(
-        &self,
-        project: &Loaded<'_>,
-        sets: &[FileSet],
-        requested: &RequestedPaths<'_>,
-        progress: &(dyn Fn(usize) + Sync),
-        observer: &Observer<'_, T>,
-    ) -> (ReportBuilder, Vec<T>) {
-        let (needed, around) = requested.partition(sets, self.history.is_enabled());
-        let charts = Charts::of(project.discovery, self.charts_in.as_deref());
-        let check_one = |file_set: &&FileSet| {
-            let inputs = read(project, file_set);
-            let file_set = &*charts.constrain(file_set, &inputs);
-            let (mut seen, is_requested) = (Vec::new(), requested.includes(file_set));
-            let mut show = |set: &ObjectSet<'_>, name: &str, place: &PlaceOf<'_>| {
-                seen.extend(is_requested.then(|| observer(set, name, place)));
-            };
-            let mut check = || {
-                let trees = parse(&inputs);
-                let own = if kinds::are_local(project.discovery, file_set, &inputs) {
-                    inputs.as_slice()
-                } else {
-                    &[]
-                };
-                let custom = kinds::with_local_kinds(own, &trees, &project.scan.kinds);
-                set::lint(
-                    self,
-                    file_set,
-                    &inputs,
-                    &trees,
-                    custom,
-                    (project.rendered, project.purposes),
-                    &mut show,
-                )
-            };
-            let result = match self.results {
-                Some(results) => {
-                    results.set(file_set, &inputs, &project.scan.kinds, self.today, check)
-                }
-                None => check(),
-            };
-            progress(requested.count_new(file_set));
-            (requested.mark(file_set, result), seen)
-        };
-        let (mut results, mut seen) = (ReportBuilder::default(), Vec::new());
-        for batch in needed.chunks(BATCH_SIZE) {
-            for (result, shown) in batch.par_iter().map(check_one).collect::<Vec<_>>() {
-                results.add(result);
-                seen.extend(shown);
-            }
-        }
-        if results.is_anything_missing() {
-            let around = around.par_iter().map(|file_set| {
-                let inputs = read(project, file_set);
-                set::existing(file_set, &inputs, &parse(&inputs))
-            });
-            around
-                .collect::<Vec<_>>()
-                .into_iter()
-                .for_each(|existing| results.add_existing(existing));
-        }
-        results.add_included(self.lint_included(project));
-        results.add(coverage::of_unread(self, project.discovery));
-        (results, seen)
-    }
-
-    /// Returns, for each finding, the evidence that the change under review did not cause it. Names what cannot be compared.
-    fn compare(
-        &self,
-        report: &mut Report,
-        rendered: &Rendered<'_>,
-    ) -> Vec<Option<Arc<crate::finding::Evidence>>> {
-        let Some(base) = &self.base else {
-            return Vec::new();
-        };
-        for part in rendered
-            .parts()
-            .filter(|part| part.was_unbuilt && part.is_requested)
-        {
-            report
-                .changes
-                .get_or_insert_default()
-                .not_compared
-                .insert(part.name.clone());
-            if self.is_enforcing() {
-                let reason = format!(
-                    "{} could not be built at {}, so it cannot be compared",
-                    part.name, base.name
-                );
-                report
-                    .coverage
-                    .entries
-                    .push(coverage::gap(&part.file, &reason));
-            }
-        }
-        report
-            .coverage
-            .entries
-            .sort_by(|one, other| one.path.cmp(&other.path));
-        let mut failed = rendered
-            .parts()
-            .filter(|part| part.unit.rendering.error.is_some());
-        let breaks_build = failed.any(|part| !base.unbuilt.contains(&part.key()));
-        base.compare(self, &mut report.findings, breaks_build)
-    }
-
-    /// Reads the files for the first time, and renders what they deploy.
-    fn render<'d>(&self, discovery: &'d Discovery) -> (Rendered<'d>, Vec<kinds::FileScan>) {
-        for source in discovery.sources.iter().filter(|source| source.is_stdin()) {
-            if let Some(path) = &source.project_path
-                && let Ok(text) = source.read()
-            {
-                discovery.project.insert(path, &text);
-            }
-        }
-        let bytes = AtomicUsize::new(0);
-        let mut readings: Vec<_> = discovery
-            .sources
-            .par_iter()
-            .map(|source| kinds::reading(source, &bytes, self.results))
-            .collect();
-        let files = discovery
-            .sources
-            .iter()
-            .zip(&mut readings)
-            .zip(0..)
-            .filter_map(|((source, reading), id)| {
-                let file = KnownFile {
-                    id: SourceId(id),
-                    path: source.path.clone(),
-                    kind: source.kind,
-                };
-                Some((
-                    source.project_path.clone()?,
-                    file,
-                    mem::take(&mut reading.resources),
-                ))
-            });
-        let rendered = Rendered::new(self, &discovery.project, &discovery.charts, files);
-        (rendered, readings)
-    }
-
     /// Returns an empty report.
     #[must_use]
     pub fn nothing(&self) -> Report {
@@ -544,7 +311,12 @@ impl<'r> Linter<'r> {
         let sources = (0..inputs.len() as u32).map(SourceId).collect();
         let mut file_set = FileSet::new(GroupedBy::Stream, "", sources, self.default_cluster(""));
         file_set.parts = rendered.parts().cloned().collect();
-        rendered.complete(&file_set.sources, &file_set.parts, &purposes, &mut inputs);
+        rendered.complete(
+            &file_set.sources,
+            &file_set.parts,
+            &|path, text| purposes.of_file(path, text),
+            &mut inputs,
+        );
         let trees = parse(&inputs);
         let custom = kinds::with_local_kinds(&inputs, &trees, &Arc::default());
         let outcome = set::lint(

@@ -166,7 +166,10 @@ fn rule_texts(source: &str) -> Texts {
         } else {
             Part::Message
         };
-        texts.push((part, caret.message));
+        texts.push((
+            part,
+            caret.message.trim_start_matches("possible: ").to_owned(),
+        ));
     }
     texts
 }

@@ -9,7 +9,7 @@ docs: |
   Pin versions, tags or digests. Use Renovate or Dependabot to update them through pull requests.
 
   The rule checks charts in Flux, Argo CD and the k3s Helm controller, `OCIRepository` sources, kustomization URLs and
-  the Kubernetes version in kops. A version range (`~1.4`, `>=1.0`) has severity `info`, and so has a
+  the Kubernetes version in kops. A version range (`~1.4`, `>=1.0`) has severity `info`. So has a
   release that Flux or Argo CD does not deploy, if they deploy others (`not-deployed`). Git sources of
   Flux and Argo CD are not checked, because your own repository normally follows a branch.
 

@@ -13,8 +13,8 @@ docs: |
   - `bare-pod` (opt-in): the pod has no controller.
   - `service-unknown` (opt-in): the namespace's Services are not in the checked files.
 
-  The finding is `info` without replicas, and for a single replica that has a liveness probe and stops before its
-  replacement starts: no other pod could take the requests.
+  The finding is `info` without replicas. It is also `info` for a single replica that has a liveness probe and stops
+  before its replacement starts.
 links:
   - https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#container-probes
   - https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/

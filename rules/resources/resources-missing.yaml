@@ -134,7 +134,8 @@ examples:
             containers:
               - name: web
                 image: registry.example/web:1.4.2
-                resources: {{ toJson .Values.web.resources }}
+                resources:
+                  {{- toYaml .Values.web.resources | nindent 6 }}
   good:
     - |
       # The other rules report what these containers still lack.

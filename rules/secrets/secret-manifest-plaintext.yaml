@@ -9,7 +9,8 @@ docs: |
   Change the password, and store the new one like the others.
 
   The rule reports values under keys like `password` or `token`, and known credential formats. If no other Secret is
-  protected, and neither Flux nor Argo CD deploys this one, it reports only long random values and passwords such as `admin`.
+  protected, and neither Flux nor Argo CD deploys this one, it reports only long random values.
+  It always reports a password such as `admin`.
   Rendered charts and cluster exports are skipped.
 links:
   - https://kubernetes.io/docs/concepts/security/secrets-good-practices/

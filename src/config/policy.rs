@@ -103,11 +103,17 @@ impl Policy {
         options: &Options,
     ) -> Result<Self, UnknownWord> {
         let names = Names::of_rules(rules);
-        let mut overrides = Vec::new();
+        let (mut overrides, mut purposes) = (Vec::new(), PurposeSettings::default());
         let chain = configuration.chain();
         for (index, file) in chain.iter().enumerate() {
             let enforced = names.enforced(&chain[..index]);
             let places = Locator::new(file.path.clone(), &file.text);
+            purposes.add(
+                &file.purposes,
+                &file.purpose_globs,
+                &file.directory_names,
+                &places,
+            );
             let is_whole = file.is_within(&options.paths);
             for own in &file.overrides {
                 overrides.push(
@@ -134,7 +140,7 @@ impl Policy {
                 .then(|| absolute(configuration.directory())),
             selection: Selection::configured(rules, configuration, options)?,
             severities: Severities::new(rules, configuration)?,
-            purposes: PurposeSettings::of(configuration),
+            purposes,
             overrides,
         })
     }

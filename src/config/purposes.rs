@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use super::file::Configuration;
 use super::read::{Noun, Read, Reader, suggestion};
 use super::values::{Paths, Table, Word};
 use crate::finding::{FilePurpose, Purpose};
@@ -63,22 +62,28 @@ impl Default for PurposeSettings {
 }
 
 impl PurposeSettings {
-    pub(super) fn of(configuration: &Configuration) -> Self {
-        let mut settings = Self::default();
-        for file in configuration.chain() {
-            let places = Locator::new(file.path.clone(), &file.text);
-            for ((purpose, key, _), globs) in file.purposes.0.iter().zip(&file.purpose_globs) {
-                let line = Some(places.place(key.span).start.line);
-                let purpose =
-                    FilePurpose::new(*purpose, "`purposes` lists it", file.path.clone(), line);
-                settings.paths.push((globs.clone(), purpose));
-            }
-            for (purpose, _, names) in &file.directory_names.0 {
-                settings.names.retain(|(other, _)| other != purpose);
-                settings.names.push((*purpose, names.clone()));
-            }
+    /// Adds the keys of one file, which take precedence. `globs` are those of `paths`, compiled.
+    pub(super) fn add(
+        &mut self,
+        paths: &PurposePaths,
+        globs: &[Globs],
+        names: &ByPurpose<Vec<Arc<str>>>,
+        places: &Locator<'_>,
+    ) {
+        for ((purpose, key, _), globs) in paths.0.iter().zip(globs) {
+            let place = places.place(key.span);
+            let purpose = FilePurpose::new(
+                *purpose,
+                "`purposes` lists it",
+                place.path,
+                Some(place.start.line),
+            );
+            self.paths.push((globs.clone(), purpose));
         }
-        settings
+        for (purpose, _, names) in &names.0 {
+            self.names.retain(|(other, _)| other != purpose);
+            self.names.push((*purpose, names.clone()));
+        }
     }
 
     /// The purpose that `purposes` gives to a file.

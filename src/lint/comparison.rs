@@ -5,47 +5,124 @@ use std::path::Path;
 use std::sync::Arc;
 
 use super::object_index::ObjectIndex;
-use super::rendered::PartKey;
-use super::{Linter, history};
+use super::rendered::{Part, PartKey, Rendered};
+use super::{Linter, Loaded, coverage, history};
 use crate::config;
-use crate::finding::{Class, Confidence, Delivery, Evidence, Finding, ObjectName, Severity};
+use crate::finding::{
+    Class, Concern, Confidence, Delivery, Evidence, Finding, ObjectName, Report, Severity,
+};
 use crate::source::{GitSnapshot, Project, resolved};
 
 /// The result of checking the commit that the change starts from.
 #[derive(Debug)]
 pub(super) struct Base {
     /// How messages call the commit.
-    pub(super) name: String,
-    pub(super) snapshot: Arc<GitSnapshot>,
+    name: String,
+    snapshot: Arc<GitSnapshot>,
     pub(super) project: Arc<Project>,
     /// All findings, whether they are hidden or not.
-    pub(super) findings: Vec<Finding>,
-    pub(super) objects: ObjectIndex,
-    /// The renderings that produced nothing, and the files that could not be parsed.
-    pub(super) unbuilt: HashSet<PartKey>,
+    findings: Vec<Finding>,
+    objects: ObjectIndex,
+    /// Whether each rendering was built.
+    built: HashMap<PartKey, bool>,
+    /// The files that could not be parsed, as reports show them.
+    unparsed: HashSet<Arc<str>>,
+    /// The directories in the project whose kustomization failed. One that deploys itself has another key once it builds.
+    failed: HashSet<String>,
 }
 
+/// What the base has of the findings of today.
+struct Traces<'b> {
+    /// Those of their objects, and of the objects that they miss, that existed.
+    objects: HashSet<ObjectName>,
+    /// The old findings by rule, object and field.
+    by_field: HashMap<Field, &'b Finding>,
+    /// The same by rule, file and field. A build changes the names of objects.
+    by_place: HashSet<(&'b str, &'b str, &'b str)>,
+    /// Whether the change breaks a build. Objects are then missing for that reason.
+    breaks_build: bool,
+}
+
+type Field = (Arc<str>, Option<Arc<ObjectName>>, String);
+
 impl Base {
-    /// Returns, for each finding that the change did not cause, the evidence. What the change broke becomes certain.
-    ///
-    /// If the change breaks a build, objects are missing for that reason, so `breaks_build` leaves their absence unproven.
+    pub(super) fn new(
+        name: String,
+        snapshot: &Arc<GitSnapshot>,
+        past: &Loaded<'_>,
+        (report, objects): (Report, ObjectIndex),
+    ) -> Self {
+        let unparsed = report
+            .findings
+            .iter()
+            .filter(|finding| finding.facts.concern == Concern::Syntax);
+        let failed = past
+            .rendered
+            .parts()
+            .map(|part| &part.unit.rendering)
+            .filter(|rendering| rendering.error.is_some() && rendering.chart.is_none());
+        Self {
+            name,
+            snapshot: snapshot.clone(),
+            project: past.discovery.project.clone(),
+            built: past
+                .rendered
+                .parts()
+                .map(|part| (part.key(), part.is_built()))
+                .collect(),
+            unparsed: unparsed.map(|finding| finding.place.path.clone()).collect(),
+            failed: failed
+                .filter_map(|rendering| rendering.directory.clone())
+                .collect(),
+            findings: report.findings,
+            objects,
+        }
+    }
+
+    /// Whether a rendering has objects today, and could not be built at the base.
+    pub(super) fn lacks(&self, part: &Part) -> bool {
+        let rendering = &part.unit.rendering;
+        let has_failed = || {
+            self.unparsed.contains(&part.file)
+                || rendering
+                    .directory
+                    .as_ref()
+                    .is_some_and(|directory| self.failed.contains(directory))
+        };
+        part.is_built()
+            && !rendering.output.text.is_empty()
+            && self
+                .built
+                .get(&part.key())
+                .map_or_else(has_failed, |was_built| !was_built)
+    }
+
+    /// Returns, for each finding, the evidence that the change did not cause it. What the change broke becomes certain.
     pub(super) fn compare(
         &self,
         linter: &Linter<'_>,
-        findings: &mut Vec<Finding>,
-        breaks_build: bool,
+        report: &mut Report,
+        rendered: &Rendered<'_>,
     ) -> Vec<Option<Arc<Evidence>>> {
+        self.name_not_compared(linter, report, rendered);
+        let findings = &mut report.findings;
         let wanted = findings
             .iter()
             .flat_map(|finding| finding.facts.absent.iter().chain(&finding.object));
-        let had = self.objects.select(wanted.map(|object| &**object));
-        let counterparts = config::counterparts(findings, &self.findings);
-        let by_field: HashMap<_, _> = self
+        let old = self
             .findings
             .iter()
-            .filter(|old| old.facts.suppression.is_none())
-            .map(|old| (field(old), old))
-            .collect();
+            .filter(|old| old.facts.suppression.is_none());
+        let mut failed = rendered
+            .parts()
+            .filter(|part| part.unit.rendering.error.is_some());
+        let traces = Traces {
+            objects: self.objects.select(wanted.map(|object| &**object)),
+            by_field: old.clone().map(|old| (field(old), old)).collect(),
+            by_place: old.map(place).collect(),
+            breaks_build: failed.any(|part| self.built.get(&part.key()) != Some(&false)),
+        };
+        let counterparts = config::counterparts(findings, &self.findings);
         // A file is checked once, by its own path. A new link can bring it to where it is applied.
         let linked: HashSet<_> = self.snapshot.newly_linked().into_iter().collect();
         let is_newly_linked = |finding: &Finding| {
@@ -57,14 +134,8 @@ impl Base {
         let mut existing = Vec::with_capacity(findings.len());
         for (finding, index) in findings.iter_mut().zip(counterparts) {
             let old = index.map(|index| &self.findings[index]);
-            let cause = self.cause(
-                finding,
-                old,
-                by_field.get(&field(finding)).copied(),
-                &had,
-                breaks_build,
-            );
-            if matches!(cause, Cause::Broken) && !breaks_build {
+            let cause = self.cause(linter, finding, old, &traces);
+            if matches!(cause, Cause::Broken) && !traces.breaks_build {
                 confirm(linter, finding);
             }
             existing.push(match cause {
@@ -77,14 +148,41 @@ impl Base {
         existing
     }
 
-    /// `old` is the same finding in the base, and `similar` is one of the same rule about the same field.
+    /// Names the renderings that the change repairs. Under `enforce`, each is a gap.
+    fn name_not_compared(&self, linter: &Linter<'_>, report: &mut Report, rendered: &Rendered<'_>) {
+        for part in rendered
+            .parts()
+            .filter(|part| part.was_unbuilt && part.is_requested)
+        {
+            report
+                .changes
+                .get_or_insert_default()
+                .not_compared
+                .insert(part.name.clone());
+            if linter.is_enforcing() {
+                let reason = format!(
+                    "{} could not be built at {}, so it cannot be compared",
+                    part.name, self.name
+                );
+                report
+                    .coverage
+                    .entries
+                    .push(coverage::gap(&part.file, &reason));
+            }
+        }
+        report
+            .coverage
+            .entries
+            .sort_by(|one, other| one.path.cmp(&other.path));
+    }
+
+    /// `old` is the same finding in the base.
     fn cause(
         &self,
+        linter: &Linter<'_>,
         finding: &Finding,
         old: Option<&Finding>,
-        similar: Option<&Finding>,
-        had: &HashSet<ObjectName>,
-        breaks_build: bool,
+        traces: &Traces<'_>,
     ) -> Cause {
         let (facts, name) = (&finding.facts, &self.name);
         let existing = |because: String, at: &Finding| {
@@ -101,13 +199,29 @@ impl Base {
         if let Some(old) = old.filter(|old| !has_spread(old, finding)) {
             return existing(format!("it existed at {name}"), old);
         }
-        if facts.was_unbuilt && is_untouched() {
+        let was_there = |object: &Option<Arc<ObjectName>>| {
+            object
+                .as_deref()
+                .is_some_and(|object| traces.objects.contains(object))
+        };
+        // The rules about single objects also ran on the files of the failed build.
+        let compares_objects = || {
+            linter
+                .rules
+                .iter()
+                .any(|rule| rule.id == finding.rule && rule.file.target.is_none())
+        };
+        let might_have_existed = || {
+            traces.by_place.contains(&place(finding))
+                || was_there(&finding.object) && compares_objects()
+        };
+        if facts.was_unbuilt && (is_untouched() || !facts.is_enforced && might_have_existed()) {
             return existing(
-                format!("the change does not touch it, and it could not be built at {name}"),
+                format!("it might have existed at {name}, where its build failed"),
                 finding,
             );
         }
-        if facts.is_unbuilt && breaks_build && is_untouched() {
+        if facts.is_unbuilt && traces.breaks_build && is_untouched() {
             return existing(
                 "the change does not touch it, and its build fails".to_owned(),
                 finding,
@@ -122,15 +236,13 @@ impl Base {
         {
             return Cause::New;
         }
-        let was_there = |object: &Option<Arc<ObjectName>>| {
-            object.as_deref().is_some_and(|object| had.contains(object))
-        };
+
         let is_deployed_now = facts.delivery == Delivery::GitOps
             && !finding
                 .object
                 .as_deref()
                 .is_some_and(|object| self.objects.is_deployed(object));
-        match similar {
+        match traces.by_field.get(&field(finding)) {
             _ if was_there(&facts.absent) => Cause::Broken,
             _ if is_deployed_now => Cause::New,
             Some(old) if old.confidence == Confidence::Possible => {
@@ -155,7 +267,11 @@ enum Cause {
     Broken,
 }
 
-fn field(finding: &Finding) -> (Arc<str>, Option<Arc<ObjectName>>, String) {
+fn place(finding: &Finding) -> (&str, &str, &str) {
+    (&finding.rule, &finding.place.path, &finding.pointer)
+}
+
+fn field(finding: &Finding) -> Field {
     (
         finding.rule.clone(),
         finding.object.clone(),

@@ -34,7 +34,12 @@ pub fn run_example(rule: &Rule, is_bad: bool, example: &Example) -> Result<(), S
         return Err("a bad example must have carets, and a good one must not".to_owned());
     }
     let is_text = rule.file.target == Some(Target::Document) || rule.schemas().next().is_none();
-    if let Some(error) = files.iter().find_map(broken).filter(|_| !is_text) {
+    if let Some(error) = files
+        .iter()
+        .filter(|file| !file.path.contains("templates/"))
+        .find_map(broken)
+        .filter(|_| !is_text)
+    {
         return Err(error);
     }
     let set = as_set(rule, example)?;

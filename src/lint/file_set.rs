@@ -130,6 +130,17 @@ impl FileSet {
             directories.map(|directory| Self::of_directory(linter, discovery, directory, &is_free)),
         );
         sets.retain(|set| !set.sources.is_empty() || !set.parts.is_empty());
+        Self::add_surroundings(&mut sets, linter, discovery, rendered);
+        sets
+    }
+
+    /// Tells each set what the rest of the project means for it.
+    fn add_surroundings(
+        sets: &mut [Self],
+        linter: &Linter<'_>,
+        discovery: &Discovery,
+        rendered: &Rendered<'_>,
+    ) {
         let has_kustomizations = discovery
             .sources
             .iter()
@@ -154,7 +165,7 @@ impl FileSet {
         let failed: FxHashSet<_> = failed
             .map(|directory| rendered.project.shown(directory))
             .collect();
-        for set in &mut sets {
+        for set in sets {
             set.is_undeployed = is_gitops
                 && set.grouped_by != GroupedBy::Cluster
                 && !set.parts.iter().any(is_deployed);
@@ -176,7 +187,6 @@ impl FileSet {
             set.sources.sort_unstable();
             set.sources.dedup();
         }
-        sets
     }
 
     /// The files of a directory that no other set has taken.

@@ -1,5 +1,7 @@
 //! Turns a violation into a finding: adds the rule, the source lines and the suppression.
 
+mod facts;
+
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -16,22 +18,16 @@ use super::purpose::Purposes;
 use super::{Input, Linter, chart_view};
 use crate::explain;
 use crate::finding::{
-    ApiServerAction, Class, Delivery, Edit, Excerpt, Facts, FilePurpose, Finding, Fix, ObjectName,
-    Purpose, Related, ResolvedLocation, Severity, Suppression, SuppressionKind, Violation,
+    ApiServerAction, Class, Delivery, Edit, Excerpt, Facts, Finding, Fix, ObjectName, Related,
+    ResolvedLocation, Severity, Violation,
 };
 use crate::manifest::{Object, ObjectSet, pointer_to, push_field};
 use crate::rule::{Rule, RuleViolation, embedded};
 use crate::source::{Lines, SourceKind, line_hashes};
 use crate::span::{Location, SourceId};
 use crate::suppress;
-use crate::value::placeholder;
-use crate::yaml::{Kind, Node, Tree};
 
-/// Marks input for kustomize or kpt that never reaches a cluster: <https://kubernetes.io/docs/reference/labels-annotations-taints/>.
-const LOCAL_CONFIG: &str = "config.kubernetes.io/local-config";
-
-/// Marks a value that a setter of kpt replaces: <https://catalog.kpt.dev/apply-setters/v0.2/>.
-const SETTER: &str = "# kpt-set:";
+use crate::yaml::{Kind, Tree};
 
 /// Lines shown above and below the marked one.
 const CONTEXT: usize = 1;
@@ -223,68 +219,6 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         })
     }
 
-    /// The purpose that counts for a located violation, and whether its field is still to be filled in.
-    ///
-    /// In a file for production, one value or object can have a purpose of its own.
-    fn purpose(
-        &self,
-        rule: &Rule,
-        object: Option<&Object<'_>>,
-        violation: &Violation,
-        pointer: &str,
-        in_chart: Option<FilePurpose>,
-    ) -> (FilePurpose, bool) {
-        let at = violation.location;
-        let file = &self.texts[self.policies.map.shared(at).source.0 as usize];
-        let here = |purpose, because| {
-            FilePurpose::new(
-                purpose,
-                because,
-                file.path.clone(),
-                Some(file.lines.positions(at.span).0.line),
-            )
-        };
-        let own = &self.inputs[at.source.0 as usize].purpose;
-        let after = file.text.get(at.span.end as usize..).unwrap_or_default();
-        let is_local = |object: &Object<'_>| {
-            object.is("", "ConfigMap") && object.annotation(LOCAL_CONFIG).as_deref() == Some("true")
-        };
-        let special = match in_chart {
-            _ if !own.is_production() => None,
-            Some(purpose) => Some(purpose),
-            None if after.trim_start_matches(' ').starts_with(SETTER) => Some(here(
-                Purpose::Template,
-                "a setter of kpt replaces the value",
-            )),
-            None if object.is_some_and(is_local) => Some(here(
-                Purpose::Unused,
-                "the ConfigMap is marked as `local-config`",
-            )),
-            None => None,
-        };
-        if let Some(purpose) = special {
-            return (purpose, true);
-        }
-        let is_empty = |node: Node<'_>| {
-            node.is_null()
-                || node.kind() != Kind::Scalar && node.is_empty()
-                || node.as_str().is_some_and(|text| text.is_empty())
-        };
-        let lacks_value = matches!(rule.file.class, Some(Class::Value | Class::Name))
-            && (violation.missing.is_some()
-                || object
-                    .and_then(|object| object.root.at(pointer))
-                    .is_some_and(is_empty));
-        let marked = file
-            .text
-            .get(at.span.range())
-            .filter(|_| violation.missing.is_none());
-        (
-            own.clone(),
-            lacks_value || marked.is_some_and(placeholder::might_be_marker),
-        )
-    }
-
     fn name_of(&self, object: &Object<'_>) -> Arc<ObjectName> {
         let mut names = self.names.borrow_mut();
         let name = names.entry((object.source, object.root.id()));
@@ -355,63 +289,6 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             .filter(|(text, _)| !text.text.is_empty())
             .filter_map(|(text, _)| of_text(text))
             .collect()
-    }
-
-    /// The entry of the configuration or the directive that suppresses a violation.
-    fn suppression(
-        &self,
-        set: &ObjectSet<'_>,
-        index: usize,
-        violation: &Violation,
-        covered: &[Location],
-    ) -> Option<Suppression> {
-        let linter = self.linter;
-        let mut marks = self.marks.borrow_mut();
-        let mut first = None;
-        // Every matching directive counts as used.
-        for near in self.directive_index.near(covered) {
-            let tracked = &mut marks[near];
-            let is_suppressed =
-                tracked.suppresses(&linter.rules[index], violation, covered, linter.today);
-            if is_suppressed && first.is_none() {
-                first = Some(near);
-            }
-        }
-        let by_mark = first
-            .map(|near| &marks[near].directive)
-            .map(|directive| Suppression {
-                place: self.place(directive.location),
-                reason: directive.reason.clone(),
-                peer: directive.peer,
-                kind: SuppressionKind::InSource,
-            });
-        let accepted = self.accepted(set, index, violation);
-        accepted.or(by_mark)
-    }
-
-    /// The entry of the configuration that suppresses a violation.
-    fn accepted(
-        &self,
-        set: &ObjectSet<'_>,
-        index: usize,
-        violation: &Violation,
-    ) -> Option<Suppression> {
-        let linter = self.linter;
-        let own = self.policies.at(violation.location);
-        let about = own.about(set, violation);
-        let mut accepting = own
-            .policy
-            .accepting(index, linter.rules, about, linter.today)
-            .peekable();
-        let (accepted, word) = *accepting.peek()?;
-        let words = accepting.map(|(_, word)| (word.place.path.clone(), word.place.start.byte));
-        self.accepting.borrow_mut().extend(words);
-        Some(Suppression {
-            place: word.place.clone(),
-            reason: accepted.reason.to_string(),
-            peer: None,
-            kind: SuppressionKind::Configuration,
-        })
     }
 
     /// The directives of the set, and which of their selectors were used.

@@ -46,7 +46,7 @@ pub(super) fn read(project: &Loaded<'_>, file_set: &FileSet) -> Vec<Input> {
     project.rendered.complete(
         &file_set.sources,
         &file_set.parts,
-        project.purposes,
+        &|path, text| project.purposes.of_file(path, text),
         &mut inputs,
     );
     if let Some(purpose) = &file_set.purpose {

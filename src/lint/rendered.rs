@@ -6,7 +6,6 @@ use std::sync::Arc;
 use rayon::prelude::*;
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::purpose::Purposes;
 use super::{Input, Linter};
 use crate::finding::FilePurpose;
 use crate::render::{
@@ -56,8 +55,11 @@ pub(super) struct Part {
     pub(super) was_unbuilt: bool,
 }
 
+/// Returns the purpose of the file with this path in the project and this text.
+pub(super) type PurposeOf<'p> = dyn Fn(&str, &str) -> FilePurpose + 'p;
+
 /// Identifies a rendering in two commits: the file that asks for it, and its Flux or Argo CD object or its values file.
-pub(super) type PartKey = (Arc<str>, Option<String>);
+pub(super) type PartKey = (Arc<str>, String);
 
 impl Part {
     pub(super) fn key(&self) -> PartKey {
@@ -67,10 +69,7 @@ impl Part {
             .as_ref()
             .map(|owner| format!("{}/{}", owner.kind, owner.name));
         let values = || self.unit.rendering.chart.as_ref()?.values_file.clone();
-        (
-            self.file.clone(),
-            Some(owner.or_else(values).unwrap_or_default()),
-        )
+        (self.file.clone(), owner.or_else(values).unwrap_or_default())
     }
 
     /// The files that it is made from, apart from the one with its Flux or Argo CD object.
@@ -230,12 +229,7 @@ impl<'p> Rendered<'p> {
                 was_unbuilt: false,
                 unit,
             };
-            part.was_unbuilt = linter.base.as_ref().is_some_and(|base| {
-                let has_output = !part.unit.rendering.output.text.is_empty() && part.is_built();
-                has_output
-                    && (base.unbuilt.contains(&part.key())
-                        || base.unbuilt.contains(&(part.file.clone(), None)))
-            });
+            part.was_unbuilt = linter.base.as_ref().is_some_and(|base| base.lacks(&part));
             parts.push(part);
         }
         self.roots.push((root, parts));
@@ -410,7 +404,7 @@ impl<'p> Rendered<'p> {
         &self,
         sources: &[SourceId],
         parts: &[Part],
-        purposes: &Purposes<'_>,
+        purpose_of: &PurposeOf<'_>,
         inputs: &mut Vec<Input>,
     ) {
         for (input, &id) in inputs.iter_mut().zip(sources) {
@@ -422,7 +416,7 @@ impl<'p> Rendered<'p> {
         inputs.extend(
             parts
                 .iter()
-                .flat_map(|part| self.inputs(part, purposes, &mut seen)),
+                .flat_map(|part| self.inputs(part, purpose_of, &mut seen)),
         );
     }
 
@@ -432,7 +426,7 @@ impl<'p> Rendered<'p> {
     fn inputs(
         &self,
         part: &Part,
-        purposes: &Purposes<'_>,
+        purpose_of: &PurposeOf<'_>,
         seen: &mut FxHashMap<Arc<str>, FilePurpose>,
     ) -> Vec<Input> {
         let rendering = &part.unit.rendering;
@@ -449,7 +443,7 @@ impl<'p> Rendered<'p> {
             let mut text = Arc::default();
             let own = seen.entry(path.clone()).or_insert_with(|| {
                 text = self.text(rendering, path).into();
-                purposes.of_file(path, &text)
+                purpose_of(path, &text)
             });
             // What only a sample finds in a base for production is not for production. A base that only samples use keeps its purpose.
             let is_shared = own.is_production()

@@ -132,14 +132,7 @@ pub(super) fn lint(
     outcome.findings.shrink_to_fit();
     outcome.used = builder.used();
 
-    outcome.existing = ObjectIndex::of(&set);
-    if linter.history.is_enabled() {
-        let deployed = set
-            .objects
-            .iter()
-            .filter(|object| map.is_deployed(object.source));
-        outcome.existing.deployed = deployed.map(|object| object.full_name()).collect();
-    }
+    outcome.existing = index_of(linter, &set, &map);
     outcome.entries = coverage::of_set(inputs, trees, &set, &not_evaluated, &name, &map);
     outcome.entries.extend(diagnostics::gaps(&map, inputs));
     outcome
@@ -149,14 +142,32 @@ pub(super) fn lint(
     if linter.hashes_lines {
         outcome.line_hashes = builder.line_hashes(outcome.findings.iter(), &outcome.secrets);
     }
-    for part in &file_set.parts {
-        let files = part.unit.rendering.consumed().iter();
-        outcome
-            .users
-            .extend(files.map(|file| (rendered.shown(file), part.name.clone())));
-    }
+    outcome.users = users_of(file_set, rendered);
     outcome.together = describe(name, file_set.reason(duplicate.as_ref()), &outcome.entries);
     outcome
+}
+
+/// Indexes the objects of a set. A comparison also needs to know which of them are deployed.
+fn index_of(linter: &Linter<'_>, set: &ObjectSet<'_>, map: &SourceMap<'_>) -> ObjectIndex {
+    let mut index = ObjectIndex::of(set);
+    let deployed = set
+        .objects
+        .iter()
+        .filter(|object| linter.history.is_enabled() && map.is_deployed(object.source));
+    index.deployed = deployed.map(|object| object.full_name()).collect();
+    index
+}
+
+/// Each file that a rendering of the set uses, with the name of that rendering.
+fn users_of(file_set: &FileSet, rendered: &Rendered<'_>) -> Vec<(Arc<str>, Arc<str>)> {
+    let users = file_set.parts.iter().flat_map(|part| {
+        part.unit
+            .rendering
+            .consumed()
+            .iter()
+            .map(|file| (rendered.shown(file), part.name.clone()))
+    });
+    users.collect()
 }
 
 /// Runs only the rules about changes. It keeps only the Flux and Argo CD objects of the deploying cluster.

@@ -2,6 +2,9 @@
 //!
 //! `build.rs` includes this module, so an invalid rule file fails the build.
 
+#[path = "file/examples.rs"]
+mod examples;
+
 use std::collections::BTreeMap;
 use std::fmt;
 
@@ -12,6 +15,8 @@ use serde_json::Value;
 
 use crate::finding::{ApiServerAction, Class, Concern, Severity};
 use crate::manifest::{Program, Role};
+
+pub use examples::*;
 
 /// A rule. Its ID is the name of the file, and its group the name of the directory.
 #[derive(Clone, Debug, Deserialize, Serialize)]
@@ -396,65 +401,6 @@ impl<'de> Deserialize<'de> for Cases {
         }
         deserializer.deserialize_map(InOrder)
     }
-}
-
-/// The examples of a rule.
-#[derive(Clone, Debug, std::default::Default, Deserialize, Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-#[serde(deny_unknown_fields)]
-pub struct Examples {
-    /// Manifests with carets under the expected findings.
-    #[cfg_attr(test, schemars(length(min = 1)))]
-    pub bad: Vec<Example>,
-    /// Manifests without findings.
-    #[cfg_attr(test, schemars(length(min = 1)))]
-    pub good: Vec<Example>,
-}
-
-impl Examples {
-    /// Whether there are none.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.bad.is_empty() && self.good.is_empty()
-    }
-}
-
-/// One manifest, alone or with files beside it.
-#[derive(Clone, Debug, Deserialize, Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-#[serde(untagged)]
-pub enum Example {
-    /// The manifest.
-    Text(String),
-    /// The manifest with other files and settings.
-    Detailed(DetailedExample),
-}
-
-/// A manifest with files beside it.
-#[derive(Clone, Debug, Deserialize, Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-#[serde(deny_unknown_fields)]
-pub struct DetailedExample {
-    /// The manifest.
-    pub text: String,
-    /// The path of the manifest, if it matters to the rule.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub path: Option<String>,
-    /// Other files, by path.
-    #[serde(default)]
-    pub files: BTreeMap<String, String>,
-    /// Makes the example a change. In the earlier version of its files, each key is replaced by its value.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub was: BTreeMap<String, String>,
-    /// Values for the rule's parameters.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub params: BTreeMap<String, Value>,
-    /// A `seaworthy.yaml`. The files belong to its first cluster.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub config: Option<String>,
-    /// The target versions of Kubernetes, as on the command line.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub kubernetes: Option<String>,
 }
 
 /// The severity of a rule before a minor release, unless the run has `--preview`.

@@ -1,5 +1,7 @@
 //! Decides which files Git ignores.
 
+mod attributes;
+
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -7,6 +9,8 @@ use std::sync::Arc;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
 use super::{files::Files, git::Git, read::read_small};
+
+pub use attributes::Attributes;
 
 /// The name of a repository's own directory, or of the file that leads to it.
 pub(super) const GIT: &str = ".git";

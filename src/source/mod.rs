@@ -1,6 +1,5 @@
 //! Finds, classifies and reads input files, on disk or in a commit.
 
-mod attributes;
 mod boundary;
 mod buffers;
 
@@ -37,7 +36,6 @@ use std::{
 
 use crate::{finding::Outcome, span::SourceId, yaml::Syntax};
 
-pub use attributes::{Attributes, generated_header};
 pub use boundary::{confine, confine_link, confine_named, create_file};
 pub use buffers::Buffers;
 pub(crate) use decode::decode;
@@ -46,7 +44,7 @@ pub use discover::{DiscoveryError, discover, discover_in, discover_snapshot, dis
 pub use exclude::{ExcludeError, Excludes};
 pub use git::GitError;
 pub use git_snapshot::{GitSnapshot, Since};
-pub use gitignore::{IgnorePatterns, repository};
+pub use gitignore::{Attributes, IgnorePatterns, repository};
 pub use globs::{GlobError, Globs, PathPattern};
 pub use kustomization::is_kustomization;
 pub use line_hash::{LineHash, line_hashes};

@@ -108,3 +108,32 @@ fn an_old_finding_is_new_when_its_file_moves_to_production() {
     repository.git(&["mv", "docs", "deploy"]);
     repository.check(&SINCE).exits(1).says("probe-missing");
 }
+
+#[test]
+fn a_repaired_cluster_that_deploys_itself_has_no_new_findings() {
+    let sync = [
+        flux("flux-system", "main"),
+        flux("apps", "apps")
+            .split("---\n")
+            .nth(1)
+            .unwrap()
+            .to_owned(),
+    ]
+    .join("---\n");
+    let repository = Repository::of(&[
+        (
+            "main/sync.yaml",
+            &sync.replacen("  targetNamespace: shop\n", "", 1),
+        ),
+        (
+            "main/kustomization.yaml",
+            "resources: [sync.yaml, gone.yaml]\n",
+        ),
+        ("apps/web.yaml", WEB),
+    ]);
+    repository.edit("main/kustomization.yaml", ", gone.yaml", "");
+    repository
+        .check(&SINCE)
+        .says("not compared:")
+        .keeps_quiet_about("apps/web.yaml");
+}

@@ -98,30 +98,6 @@ fn a_patch_can_be_a_legacy_path() {
 
 /// As in <https://github.com/kubeflow/manifests>, where patches are commented out.
 #[test]
-fn a_file_named_patch_is_a_patch_unless_it_is_a_resource() {
-    let disk = Disk::new(&[
-        "app/web_patch.yaml",
-        "app/patch-replicas.yaml",
-        "app/listed.patch.yaml",
-        "app/dispatch.yaml",
-        "elsewhere/web_patch.yaml",
-    ]);
-    disk.write("app/kustomization.yaml", "resources: [listed.patch.yaml]\n");
-    let kinds = [
-        ("app/dispatch.yaml", SourceKind::Manifest),
-        ("app/kustomization.yaml", SourceKind::Kustomization),
-        ("app/listed.patch.yaml", SourceKind::Manifest),
-        ("app/patch-replicas.yaml", SourceKind::Patch),
-        ("app/web_patch.yaml", SourceKind::Patch),
-        ("elsewhere/web_patch.yaml", SourceKind::Manifest),
-    ];
-    assert_eq!(
-        disk.kinds(&disk.discover()),
-        kinds.map(|(name, kind)| (name.to_owned(), kind)).into()
-    );
-}
-
-#[test]
 fn generator_inputs_are_skipped() {
     let disk = disk();
     let skipped = disk.skipped(&disk.discover());

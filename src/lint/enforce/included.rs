@@ -32,7 +32,7 @@ struct Run<'a> {
 impl Linter<'_> {
     /// Checks each requested file, base and dependency by itself. The results can repeat findings of the ordinary sets.
     pub(in crate::lint) fn lint_included(&self, project: &Loaded<'_>) -> Vec<SetResult> {
-        let (discovery, rendered) = (project.discovery, project.rendered);
+        let (discovery, rendered) = (project.discovery, &project.rendered);
         if !self.is_enforcing() {
             return Vec::new();
         }
@@ -161,7 +161,12 @@ impl Run<'_> {
         let Loaded {
             rendered, purposes, ..
         } = self.project;
-        rendered.complete(&[], std::slice::from_ref(part), purposes, &mut inputs);
+        rendered.complete(
+            &[],
+            std::slice::from_ref(part),
+            &|path, text| purposes.of_file(path, text),
+            &mut inputs,
+        );
         let mut result = self.lint(&part.file, inputs, vec![part.clone()]);
         let rendering = &part.unit.rendering;
         if rendering.chart.is_some() {
@@ -225,7 +230,7 @@ impl Run<'_> {
             &inputs,
             &trees,
             self.project.scan.kinds.clone(),
-            (self.project.rendered, self.project.purposes),
+            (&self.project.rendered, &self.project.purposes),
             &mut show,
         );
         let is_deployed = self.deployed.contains(path);

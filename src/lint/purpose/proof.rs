@@ -9,7 +9,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use crate::finding::{FilePurpose, Purpose};
 use crate::lint::rendered::{Part, Rendered};
 use crate::render::ancestors;
-use crate::source::{Attributes, Project, ProjectFiles, SourceKind, generated_header};
+use crate::source::{Attributes, Project, ProjectFiles, SourceKind};
 use crate::value::path::{base_name, join};
 use crate::yaml::{Node, Tree};
 
@@ -73,6 +73,22 @@ impl<'p> Vendors<'p> {
         known.insert(directory.to_owned(), attributes.clone());
         attributes
     }
+}
+
+/// Returns the line, from 1, at which the comments at the top say that a program generated the file.
+///
+/// The conventions are those of Go and Flux (`generated … DO NOT EDIT`) and of Phabricator (`@generated`).
+fn generated_header(text: &str) -> Option<u32> {
+    let lines = text.trim_start_matches('\u{feff}').lines();
+    let header = lines
+        .take_while(|line| line.is_empty() || line.starts_with('#') || line.starts_with("---"));
+    let (mut generated, mut is_protected) = (None, false);
+    for (line, number) in header.zip(1..) {
+        let line = line.to_ascii_lowercase();
+        is_protected |= line.contains("do not edit") || line.contains("@generated");
+        generated = generated.or(line.contains("generated").then_some(number));
+    }
+    generated.filter(|_| is_protected)
 }
 
 /// Whether one file has everything that installs an operator: its CRDs, its permissions and its workload.

@@ -1,4 +1,4 @@
-//! The marks that say that people do not edit a file: a header, or an attribute in `.gitattributes`.
+//! The attributes in `.gitattributes` that say that others write a file.
 
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
@@ -69,21 +69,4 @@ impl Attributes {
             (!glob.is_whitelist()).then_some((name, index, line.map(|(_, line)| *line)))
         })
     }
-}
-
-/// Returns the line, from 1, at which the comments at the top say that a program generated the file.
-///
-/// The conventions are those of Go and Flux (`generated … DO NOT EDIT`) and of Phabricator (`@generated`).
-#[must_use]
-pub fn generated_header(text: &str) -> Option<u32> {
-    let lines = text.trim_start_matches('\u{feff}').lines();
-    let header = lines
-        .take_while(|line| line.is_empty() || line.starts_with('#') || line.starts_with("---"));
-    let (mut generated, mut is_protected) = (None, false);
-    for (line, number) in header.zip(1..) {
-        let line = line.to_ascii_lowercase();
-        is_protected |= line.contains("do not edit") || line.contains("@generated");
-        generated = generated.or(line.contains("generated").then_some(number));
-    }
-    generated.filter(|_| is_protected)
 }
