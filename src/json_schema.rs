@@ -1,5 +1,6 @@
 //! Validates nodes against JSON Schema (2020-12) without converting them to JSON. This is the only module that uses `jsonschema`.
 
+mod cost;
 mod nodes;
 mod values;
 
@@ -7,7 +8,11 @@ use jsonschema::error::ValidationErrorKind;
 use jsonschema::paths::LocationSegment;
 use serde_json::{Map, Value, json};
 
+use crate::budget::{Budget, OverBudget};
+use crate::value::pattern;
 use crate::yaml::Node;
+use cost::Estimator;
+pub use cost::patterns;
 use nodes::{Nodes, View};
 pub use values::ValuesSchema;
 
@@ -15,7 +20,10 @@ pub use values::ValuesSchema;
 ///
 /// As in Kubernetes, a null field is absent and every key is a string.
 #[derive(Debug)]
-pub struct Schema(jsonschema::Validator<Nodes>);
+pub struct Schema {
+    validator: jsonschema::Validator<Nodes>,
+    estimator: Estimator,
+}
 
 /// A node that violates a schema.
 #[derive(Clone, Debug)]
@@ -41,15 +49,20 @@ impl Schema {
     /// Compiles a schema.
     ///
     /// # Errors
-    /// The message of `jsonschema`, if the schema is invalid or has an external reference.
+    /// The message of `jsonschema`, if the schema is invalid or has an external reference. Also if its work cannot be bounded.
     pub fn new(schema: &Value) -> Result<Self, String> {
-        jsonschema::options_for::<Nodes>()
+        check_references(schema)?;
+        check_patterns(schema)?;
+        let validator = jsonschema::options_for::<Nodes>()
             .with_draft(jsonschema::Draft::Draft202012)
             .offline()
             .with_pattern_options(jsonschema::PatternOptions::regex())
             .build(schema)
-            .map(Self)
-            .map_err(|error| error.to_string())
+            .map_err(|error| error.to_string())?;
+        Ok(Self {
+            validator,
+            estimator: Estimator::new(schema.clone()),
+        })
     }
 
     /// Compiles a schema that was written for another validator. Accepts older drafts and ignores unsupported patterns.
@@ -58,8 +71,21 @@ impl Schema {
     /// See [`Schema::new`].
     pub fn of_user(schema: &Value) -> Result<Self, String> {
         let mut schema = schema.clone();
+        check_patterns(&schema)?;
         modernise(&mut schema);
         Self::new(&schema)
+    }
+
+    /// Charges the work of validating a node in advance. Call it first if a stranger can have written the schema.
+    ///
+    /// # Errors
+    /// If the budget runs out.
+    pub fn charge(&self, node: Node<'_>, budget: &Budget) -> Result<(), OverBudget> {
+        let spend = |steps| budget.spend(steps).is_ok();
+        self.estimator
+            .is_affordable(View::Node(node), &spend)
+            .then_some(())
+            .ok_or(OverBudget)
     }
 
     /// Returns all failures, each with an optional message that follows the field name.
@@ -68,7 +94,7 @@ impl Schema {
         if self.matches(node) {
             return Vec::new();
         }
-        let errors = self.0.iter_errors(View::Node(node));
+        let errors = self.validator.iter_errors(View::Node(node));
         let said = errors.flat_map(|error| {
             let words = words(error.kind());
             let failures = failures_of(node, &error).into_iter();
@@ -80,7 +106,7 @@ impl Schema {
     /// Returns whether the node is valid.
     #[must_use]
     pub fn matches(&self, node: Node<'_>) -> bool {
-        self.0.is_valid(View::Node(node))
+        self.validator.is_valid(View::Node(node))
     }
 
     /// Returns all failures.
@@ -89,9 +115,50 @@ impl Schema {
         if self.matches(node) {
             return Vec::new();
         }
-        let errors = self.0.iter_errors(View::Node(node));
+        let errors = self.validator.iter_errors(View::Node(node));
         errors.flat_map(|error| failures_of(node, &error)).collect()
     }
+}
+
+/// Refuses a schema that is too short to pay for its patterns.
+///
+/// # Errors
+/// A message that says so.
+pub fn check_patterns(schema: &Value) -> Result<(), String> {
+    if patterns(schema).next().is_none()
+        || pattern::are_affordable(patterns(schema), schema.to_string().len())
+    {
+        return Ok(());
+    }
+    Err("its patterns take too much memory; use smaller counts in `{}`, or `maxLength`".to_owned())
+}
+
+/// Refuses the references that [`Estimator`] cannot follow.
+fn check_references(schema: &Value) -> Result<(), String> {
+    let mut references = cost::descendants(schema)
+        .filter_map(|part| part["$ref"].as_str())
+        .peekable();
+    let has_references = references.peek().is_some();
+    if let Some(reference) = references.find(|reference| !cost::is_pointer(reference)) {
+        return Err(format!(
+            "`$ref` must be a pointer such as `#/$defs/name`, not `{reference}`"
+        ));
+    }
+    // A nested `$id` changes what the pointers below it mean.
+    let is_indirect = |(index, part): (usize, &Value)| {
+        part["$dynamicRef"].is_string()
+            || part["$recursiveRef"].is_string()
+            || has_references
+                && index > 0
+                && (part["$id"].is_string() || part["$schema"].is_string())
+    };
+    if cost::descendants(schema).enumerate().any(is_indirect) {
+        return Err(
+            "dynamic references and nested `$id` are not supported; use `$ref` with a pointer"
+                .to_owned(),
+        );
+    }
+    Ok(())
 }
 
 /// Converts the boolean bounds of older drafts, and removes keywords that cannot be compiled.
@@ -116,6 +183,10 @@ fn modernise(schema: &mut Value) {
                     }
                     None => {}
                 }
+            }
+            // Converters repeat it in each definition, where it would change what pointers mean.
+            if object.get("$id").is_some_and(Value::is_string) {
+                object.remove("$id");
             }
             read_as_server(object);
             let pattern = object.get("pattern").and_then(Value::as_str);

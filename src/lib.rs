@@ -12,9 +12,10 @@
 //! | 3 | [`schema`] [`helm`] [`fix`] | the Kubernetes API as tables, and the walk over them; rendering charts; edits that keep the layout |
 //! | 2 | [`source`] [`json_schema`] [`cel`] | files to text; schemas and expressions over nodes |
 //! | 1 | [`yaml`] [`value`] [`finding`] | text to nodes with spans; parsers for quantities, names and versions; the types of findings |
-//! | 0 | [`span`] | byte ranges |
+//! | 0 | [`span`] [`budget`] | byte ranges; limits for time and memory |
 #![forbid(unsafe_code)]
 
+pub mod budget;
 pub mod cel;
 pub mod checks;
 pub mod cli;

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 
 /// The layers, lowest first. The table in `src/lib.rs` describes them.
 const LAYERS: &[&[&str]] = &[
-    &["span"],
+    &["span", "budget"],
     &["yaml", "value", "finding"],
     &["source", "json_schema", "cel"],
     &["schema", "helm", "fix"],
@@ -30,7 +30,7 @@ const PACKAGES: &[(&str, &str)] = &[
     ("clap", "cli.rs"),
     ("clap_complete", "cli.rs"),
     ("clap_mangen", "cli.rs"),
-    ("flate2", "helm/files.rs"),
+    ("flate2", "helm/archive.rs"),
     ("gix", "source/git.rs"),
     ("globset", "source/globs.rs"),
     ("ignore", "source/gitignore.rs"),
@@ -49,7 +49,6 @@ const PACKAGES: &[(&str, &str)] = &[
     ("supports_hyperlinks", "commands/terminal.rs"),
     ("tempfile", "commands/fix.rs"),
     ("terminal_size", "commands/terminal.rs"),
-    ("tar", "helm/files.rs"),
     ("toml", "helm/template/functions.rs"),
     ("walkdir", "source/entries.rs"),
 ];

@@ -1,7 +1,8 @@
 //! Compares CEL evaluation with Kubernetes. `oracle/cel/main.go` recorded the expected results in `results.tsv`.
 
+use seaworthy::budget::Budget;
 use seaworthy::cel::{
-    Bindings, Budget, CompileError, Expression, Scope, Shape, ShapeKind, Shapes, Truth, Type,
+    Bindings, CompileError, Expression, Scope, Shape, ShapeKind, Shapes, Truth, Type,
 };
 use seaworthy::schema::{CustomKinds, verdict};
 use seaworthy::yaml::{Syntax, Tree};
@@ -56,12 +57,12 @@ fn expressions() {
         bindings.node("object", object, anything);
         let budget = || Budget::of_steps(100_000);
         let value = |value: &str| Answer::Value(of.to_string(), value.to_owned());
-        match (&of, expression.evaluate(&bindings, &mut budget())) {
+        match (&of, expression.evaluate(&bindings, &budget())) {
             (_, Truth::Error(_)) => Answer::Errs,
             (_, Truth::True) => value("true"),
             (_, Truth::False) => value("false"),
             (Type::String | Type::Dyn, Truth::Unknown) => {
-                match expression.text(&bindings, &mut budget()) {
+                match expression.text(&bindings, &budget()) {
                     Some(text) => value(&format!("{text:?}")),
                     None => Answer::Unknown,
                 }
@@ -184,7 +185,7 @@ fn deep_values_are_not_known() {
     bindings.node("object", object, anything);
     for text in ["object == object", "'%s'.format([object]) == ''"] {
         let expression = Expression::parse(text).unwrap();
-        let verdict = expression.evaluate(&bindings, &mut Budget::of_steps(100_000));
+        let verdict = expression.evaluate(&bindings, &Budget::of_steps(100_000));
         assert_eq!(verdict, Truth::Unknown, "{text}");
     }
 }
@@ -202,7 +203,7 @@ fn judge(text: &str) {
     let _ = expression.type_in(scope);
     let mut bindings = Bindings::new(&shapes);
     bindings.unknown("a");
-    let _ = expression.evaluate(&bindings, &mut Budget::of_steps(100_000));
+    let _ = expression.evaluate(&bindings, &Budget::of_steps(100_000));
 }
 
 /// Compares with every answer of a kind.

@@ -24,7 +24,6 @@ mod value;
 
 pub use check::Scope;
 pub use shape::{Absence, Field, ListOrder, Shape, ShapeKind, Shapes, escaped};
-pub use state::Budget;
 pub use types::{ShapeId, Type};
 
 use check::Mismatch;
@@ -34,6 +33,7 @@ use state::Evaluation;
 use syntax::Failure;
 use value::{EvalError, Outcome, Value};
 
+use crate::budget::Budget;
 use crate::yaml::Node;
 
 /// A parsed expression.
@@ -94,7 +94,7 @@ impl Expression {
 
     /// Evaluates the expression as a condition.
     #[must_use]
-    pub fn evaluate(&self, bindings: &Bindings<'_>, budget: &mut Budget) -> Truth {
+    pub fn evaluate(&self, bindings: &Bindings<'_>, budget: &Budget) -> Truth {
         match self.value(bindings, budget) {
             Ok(Value::Bool(true)) => Truth::True,
             Ok(Value::Bool(false)) => Truth::False,
@@ -105,14 +105,14 @@ impl Expression {
 
     /// Evaluates the expression, and returns the result if it is a string.
     #[must_use]
-    pub fn text(&self, bindings: &Bindings<'_>, budget: &mut Budget) -> Option<String> {
+    pub fn text(&self, bindings: &Bindings<'_>, budget: &Budget) -> Option<String> {
         match self.value(bindings, budget) {
             Ok(Value::Text(text)) => Some(text.to_string()),
             _ => None,
         }
     }
 
-    fn value<'v>(&self, bindings: &Bindings<'v>, budget: &mut Budget) -> Outcome<'v> {
+    fn value<'v>(&self, bindings: &Bindings<'v>, budget: &Budget) -> Outcome<'v> {
         let mut evaluation = Evaluation {
             bindings,
             shapes: bindings.shapes,
@@ -167,7 +167,7 @@ impl<'v> Bindings<'v> {
     }
 
     /// Binds a variable to the result of an expression, which can use earlier variables.
-    pub fn expression(&mut self, name: &str, expression: &Expression, budget: &mut Budget) {
+    pub fn expression(&mut self, name: &str, expression: &Expression, budget: &Budget) {
         let value = expression.value(self, budget);
         self.add(name, value);
     }

@@ -4,36 +4,11 @@ use super::Bindings;
 use super::expression::Literal;
 use super::shape::Shapes;
 use super::value::{EvalError, Value};
+use crate::budget::{Budget, OverBudget};
 
-/// The remaining steps. A step is about one expression node or 16 scanned bytes.
-#[derive(Debug)]
-pub struct Budget {
-    left: u64,
-}
-
-impl Budget {
-    /// Creates a budget of `steps` steps.
-    #[must_use]
-    pub const fn of_steps(steps: u64) -> Self {
-        Self { left: steps }
-    }
-
-    pub(super) fn spend(&mut self, steps: usize) -> Result<(), EvalError> {
-        match self.left.checked_sub(steps as u64) {
-            Some(left) => {
-                self.left = left;
-                Ok(())
-            }
-            None => {
-                self.left = 0;
-                Err(EvalError::Unknown)
-            }
-        }
-    }
-
-    /// Charges the cost of scanning `bytes` bytes.
-    pub(super) fn spend_bytes(&mut self, bytes: usize) -> Result<(), EvalError> {
-        self.spend(1 + bytes / 16)
+impl From<OverBudget> for EvalError {
+    fn from(_: OverBudget) -> Self {
+        Self::Unknown
     }
 }
 
@@ -41,7 +16,7 @@ impl Budget {
 pub(super) struct Evaluation<'e, 'v> {
     pub(super) shapes: &'v Shapes,
     pub(super) bindings: &'e Bindings<'v>,
-    pub(super) budget: &'e mut Budget,
+    pub(super) budget: &'e Budget,
     pub(super) locals: Vec<(&'e str, Value<'v>)>,
     /// The current nesting depth in a value.
     pub(super) depth: u8,

@@ -4,6 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use super::{CLEAN, Error, FOUND, confine_all, fail, print, terminal};
+use crate::budget::Budget;
 use crate::config::RenderOptions;
 use crate::kustomize::FILE_NAMES;
 use crate::render::{RenderCache, Renderer, Rendering, Repositories, Resource, Resources};
@@ -79,7 +80,7 @@ fn renderings(
             .path_of(path)
             .ok_or_else(|| format!("`{name}` is outside the root of the repository"))
     };
-    let cache = RenderCache::default();
+    let (cache, budget) = (RenderCache::default(), Budget::unlimited());
     let renderer = Renderer::new(project, &options.settings, &cache);
     if path.is_dir() {
         if !FILE_NAMES.iter().any(|file| path.join(file).is_file()) {
@@ -87,13 +88,13 @@ fn renderings(
                 "`{name}` has no `kustomization.yaml` or `Chart.yaml`"
             ));
         }
-        return Ok(vec![renderer.kustomization(&inside(path)?)]);
+        return Ok(vec![renderer.kustomization(&inside(path)?, &budget)]);
     }
     let read = |file: &Path| read_file(file).map_err(|error| format!("`{}` {error}", shown(file)));
     let resources = Resource::in_file(&inside(path)?, read(&options.path)?);
     if !resources.iter().any(Resource::deploys) {
         return match path.parent().filter(|_| is_kustomization(path)) {
-            Some(directory) => Ok(vec![renderer.kustomization(&inside(directory)?)]),
+            Some(directory) => Ok(vec![renderer.kustomization(&inside(directory)?, &budget)]),
             None => Err(format!(
                 "`{name}` has no valid Flux Kustomization, HelmRelease, Application or ApplicationSet"
             )),
@@ -113,7 +114,7 @@ fn renderings(
     let repositories = Repositories::new(options.repositories.clone(), Some(String::new()));
     let deploying = resources.iter().filter(|resource| resource.deploys());
     Ok(deploying
-        .map(|resource| renderer.resource(resource, &cluster, &repositories))
+        .map(|resource| renderer.resource(resource, &cluster, &repositories, &budget))
         .collect())
 }
 

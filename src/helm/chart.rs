@@ -1,12 +1,13 @@
 //! A loaded chart: its metadata, values, templates and subcharts.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use super::files::{Contents, File, Reader, join};
 use super::glob::clean_path;
 use super::template::{Content, Written};
 use super::{Error, ErrorKind, FileSpan, RemoteChart, ValuesLayer};
+use crate::budget::Budget;
 use crate::json_schema::ValuesSchema;
 use crate::source::ProjectFiles;
 use crate::span::Span;
@@ -42,7 +43,7 @@ impl Chart {
     /// # Errors
     /// If a file cannot be read, the chart is too large, or `Chart.yaml` is missing or invalid.
     pub fn load(files: &dyn ProjectFiles, path: &str) -> Result<Self, Error> {
-        Self::read(files, path, false)
+        Self::read(files, path, false, &Budget::unlimited())
     }
 
     /// Like [`Chart::load`], but also finds dependencies at their `file://` path, and accepts a placeholder as the version.
@@ -51,7 +52,36 @@ impl Chart {
     /// # Errors
     /// As [`Chart::load`].
     pub fn load_with_dependencies(files: &dyn ProjectFiles, path: &str) -> Result<Self, Error> {
-        Self::read(files, path, true)
+        Self::read(files, path, true, &Budget::unlimited())
+    }
+
+    /// Like [`Chart::load_with_dependencies`], and charges `budget` for all that renderings of the chart share.
+    ///
+    /// # Errors
+    /// As [`Chart::load`], and if the budget runs out.
+    pub fn load_within(
+        files: &dyn ProjectFiles,
+        path: &str,
+        budget: &Budget,
+    ) -> Result<Self, Error> {
+        let chart = Self::read(files, path, true, budget)?;
+        chart.reads_within(budget);
+        budget.spend(0)?;
+        Ok(chart)
+    }
+
+    /// The contents of the files that Helm reads from a directory or archive. Archives stay packed.
+    #[must_use]
+    pub fn written_files(files: &dyn ProjectFiles, path: &str) -> Vec<Arc<[u8]>> {
+        if let Ok(archive) = files.read(path) {
+            return vec![archive];
+        }
+        let contents = Reader::new(files, &Budget::unlimited()).read(path);
+        contents
+            .into_iter()
+            .flatten()
+            .map(|(_, bytes)| bytes)
+            .collect()
     }
 
     /// The name in `Chart.yaml`.
@@ -142,9 +172,14 @@ impl Chart {
         missing
     }
 
-    fn read(files: &dyn ProjectFiles, path: &str, allows_gaps: bool) -> Result<Self, Error> {
+    fn read(
+        files: &dyn ProjectFiles,
+        path: &str,
+        allows_gaps: bool,
+        budget: &Budget,
+    ) -> Result<Self, Error> {
         let mut loader = Loader {
-            reader: Reader::new(files),
+            reader: Reader::new(files, budget),
             files: Vec::new(),
             is_lenient: allows_gaps,
         };
@@ -246,6 +281,7 @@ impl Loader<'_> {
                     .push((name.to_owned(), bytes));
                 continue;
             }
+            self.reader.budget.keep(parsed_size(&name, &bytes))?;
             self.files.push(File::new(&join(path, &name), &bytes));
             let list = if name.starts_with("templates/") {
                 &mut package.templates
@@ -261,6 +297,12 @@ impl Loader<'_> {
             .remove("values.yaml")
             .map(|index| &self.files[index]);
         package.values = values.map(|file| ValuesLayer::file(&file.path, &file.text));
+        for document in package.values.iter().flat_map(ValuesLayer::documents) {
+            self.reader.budget.keep(document.size())?;
+        }
+        if let Some(file) = package.schema_file {
+            ValuesSchema::charge_parsing(&self.files[file].text, self.reader.budget)?;
+        }
         for (name, contents) in subcharts
             .into_iter()
             .filter(|(name, _)| !name.starts_with(['_', '.']))
@@ -312,12 +354,14 @@ impl Loader<'_> {
 
     fn yaml(&self, index: usize) -> Result<Written, Error> {
         let file = &self.files[index];
-        Written::parse(&file.text, Syntax::Yaml).map_err(|error| {
+        let written = Written::parse(&file.text, Syntax::Yaml).map_err(|error| {
             invalid(
                 file.at(error.span),
                 format!("cannot load Chart.yaml: {}", error.message),
             )
-        })
+        })?;
+        self.reader.budget.keep(written.size())?;
+        Ok(written)
     }
 
     fn metadata(&self, package: &mut Package) -> Result<(), Error> {
@@ -401,6 +445,20 @@ impl Loader<'_> {
         (package.name, package.version) = (metadata.text_at("name"), metadata.text_at("version"));
         (package.metadata, package.metadata_file) = (metadata, own);
         Ok(())
+    }
+}
+
+/// Estimates the memory that a file takes once it is parsed.
+fn parsed_size(name: &str, bytes: &[u8]) -> usize {
+    match name {
+        "Chart.yaml" | "Chart.lock" | "requirements.yaml" | "requirements.lock" | "values.yaml"
+        | "values.schema.json" => 8 * bytes.len(),
+        // Each action, operand and field is a node.
+        _ if name.starts_with("templates/") => {
+            let actions = memchr::memmem::find_iter(bytes, b"{{").count();
+            200 * actions + 8 * bytes.len()
+        }
+        _ => 0,
     }
 }
 

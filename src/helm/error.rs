@@ -2,6 +2,7 @@
 
 use super::FileSpan;
 use super::template::{Data, Failure, Role, Source, SyntaxError, Value};
+use crate::budget::OverBudget;
 
 pub(super) const OVER_LIMIT: &str = "rendering exceeds the limits for time and memory";
 
@@ -43,10 +44,16 @@ pub enum ErrorKind {
     NeedsCluster,
     /// The output is not a YAML object.
     Output,
-    /// Rendering takes too much time or memory. Helm itself might succeed.
+    /// Rendering takes too much time or memory, or an archive is ambiguous. Helm itself might succeed.
     Limit,
     /// An archive is a Git LFS pointer, not the file itself.
     LfsPointer,
+}
+
+impl From<OverBudget> for Error {
+    fn from(_: OverBudget) -> Self {
+        Self::new(ErrorKind::Limit, OVER_LIMIT, None)
+    }
 }
 
 impl Error {

@@ -1,11 +1,13 @@
 //! Reads the files of a chart from a directory or an archive.
 
-use std::io::{self, Read};
+use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
-use super::glob::{Glob, clean_path};
+use super::archive::{Archive, Refusal};
+use super::glob::Glob;
 use super::template::{self, SyntaxError, Template};
 use super::{Error, ErrorKind, FileSpan};
+use crate::budget::Budget;
 use crate::source::ProjectFiles;
 use crate::span::Span;
 use crate::value::path::base_name;
@@ -59,6 +61,7 @@ pub(super) type Contents = Vec<(String, Arc<[u8]>)>;
 /// Reads a chart and its dependencies within one limit.
 pub(super) struct Reader<'f> {
     pub project: &'f dyn ProjectFiles,
+    pub budget: &'f Budget,
     used_bytes: usize,
 }
 
@@ -71,9 +74,10 @@ pub(super) fn join(directory: &str, name: &str) -> String {
 }
 
 impl<'f> Reader<'f> {
-    pub(super) fn new(project: &'f dyn ProjectFiles) -> Self {
+    pub(super) fn new(project: &'f dyn ProjectFiles, budget: &'f Budget) -> Self {
         Self {
             project,
+            budget,
             used_bytes: 0,
         }
     }
@@ -100,34 +104,37 @@ impl<'f> Reader<'f> {
             );
             return Err(Error::new(ErrorKind::LfsPointer, message, None));
         }
-        let invalid = |error: io::Error| {
-            Error::new(
-                ErrorKind::Chart,
-                format!("`{path}` is not a chart archive: {error}"),
-                None,
-            )
+        let unsupported = |problem: &str| {
+            let message = format!("`{path}` {problem}; package the chart with `helm package`");
+            Error::new(ErrorKind::Limit, message, None)
         };
-        let room = MAX_BYTES.saturating_sub(self.used_bytes) as u64;
-        let mut archive = tar::Archive::new(flate2::bufread::GzDecoder::new(bytes).take(room));
-        let mut contents = Vec::new();
-        for entry in archive.entries().map_err(invalid)? {
-            let mut entry = entry.map_err(invalid)?;
-            let name = String::from_utf8_lossy(&entry.path_bytes()).replace('\\', "/");
-            self.spend(&name, entry.size() as usize)?;
-            if !entry.header().entry_type().is_file() {
-                continue;
+        self.budget.spend_bytes(bytes.len())?;
+        let (mut archive, mut contents) = (Archive::new(bytes), Contents::new());
+        let mut seen = BTreeMap::new();
+        loop {
+            let mut admitted = Ok(());
+            let file = archive.next_file(&mut |name, size| {
+                admitted = self.spend(name, size);
+                admitted.is_ok()
+            });
+            admitted?;
+            let (name, bytes): (_, Arc<[u8]>) = match file {
+                Ok(Some((name, bytes))) => (name, bytes.into()),
+                Ok(None) | Err(Refusal::TooLarge) => return Ok(contents),
+                Err(Refusal::Unsupported(problem)) => return Err(unsupported(problem)),
+                Err(Refusal::Invalid(problem)) => {
+                    let message = format!("`{path}` is not a chart archive: {problem}");
+                    return Err(Error::new(ErrorKind::Chart, message, None));
+                }
+            };
+            match seen.insert(name.clone(), bytes.clone()) {
+                Some(earlier) if earlier == bytes => {}
+                Some(_) if !is_replaced_by_later(&name) => {
+                    return Err(unsupported(&format!("has two files named `{name}`")));
+                }
+                _ => contents.push((name, bytes)),
             }
-            let name = clean_path(name.split_once('/').map_or("..", |(_, inside)| inside));
-            if name.starts_with("..") || name.starts_with('/') {
-                return Err(invalid(io::Error::other(
-                    "it has a file outside its directory",
-                )));
-            }
-            let mut bytes = Vec::new();
-            entry.read_to_end(&mut bytes).map_err(invalid)?;
-            contents.push((name, bytes.into()));
         }
-        Ok(contents)
     }
 
     fn file(&self, path: &str) -> Result<Arc<[u8]>, Error> {
@@ -146,7 +153,8 @@ impl<'f> Reader<'f> {
         } else if bytes > MAX_FILE_BYTES {
             format!("chart file `{name}` is larger than 5 MiB")
         } else {
-            return Ok(());
+            // The bytes, and the text that is decoded from them.
+            return Ok(self.budget.keep(ENTRY_BYTES.max(bytes * 2))?);
         };
         Err(Error::new(ErrorKind::Limit, problem, None))
     }
@@ -164,6 +172,7 @@ impl<'f> Reader<'f> {
             .unwrap_or_default()
         {
             let name = join(directory, &base);
+            self.budget.spend(20 + rules.len() * (1 + name.len() / 8))?;
             let is_hidden = matches!(base.as_str(), ".git" | ".seaworthy")
                 || directory == "templates" && base.starts_with('.');
             if is_hidden
@@ -184,6 +193,13 @@ impl<'f> Reader<'f> {
         }
         Ok(())
     }
+}
+
+/// Whether Helm uses only the last of several files with this name. It merges metadata, installs all CRDs, and unpacks the first archive.
+fn is_replaced_by_later(name: &str) -> bool {
+    !matches!(base_name(name), "Chart.yaml" | "requirements.yaml")
+        && !name.ends_with(".tgz")
+        && name.split('/').all(|part| part != "crds")
 }
 
 /// A line of `.helmignore`.

@@ -6,6 +6,7 @@
 //! Paths are those of [`ProjectFiles`](crate::source::ProjectFiles). A file inside an archive has a path such as
 //! `app/charts/db-1.0.0.tgz/templates/service.yaml`.
 
+mod archive;
 mod chart;
 mod context;
 mod error;
@@ -116,8 +117,6 @@ pub struct Rendering {
     pub errors: Vec<Error>,
     /// The templates whose output lacks something, because a dependency or a required value is missing.
     pub incomplete: Vec<Arc<str>>,
-    /// The work that it took. A step is about one evaluated operand.
-    pub steps: usize,
     /// The calls whose random or dated result is in the output.
     pub random: Vec<RandomValue>,
     /// For each template, the first expression in which `lookup`, the time, a random value or a variable decides the output.

@@ -6,18 +6,22 @@ use std::hash::BuildHasher;
 use std::sync::Arc;
 
 use super::context::Context;
+use super::error::OVER_LIMIT;
 use super::instance::{Instance, section};
 use super::output::{self, RenderedFile};
 use super::template::{
     self, Dialect, Engine, Entry, Heap, Map, MapKind, Source, Text, Unit, Value, Written,
 };
 use super::{Chart, Error, ErrorKind, Release, Rendering};
+use crate::budget::Budget;
 use crate::json_schema::ValuesSchema;
 use crate::span::{Gap, Location, SourceId, Span};
 use crate::yaml::Syntax;
 
 /// Enough for the deepest nesting that the engine allows, even without optimization. Only the part in use takes memory.
 const STACK_BYTES: usize = 64 << 20;
+/// The work of starting a thread with that stack.
+const THREAD_STEPS: usize = 1000;
 /// Upper limit for the errors of one rendering.
 pub(super) const MAX_ERRORS: usize = 50;
 
@@ -25,8 +29,14 @@ impl Chart {
     /// Renders the chart. If there are no errors and no gaps, the text equals the output of `helm template`.
     #[must_use]
     pub fn render(&self, release: &Release) -> Rendering {
+        self.render_within(release, &Budget::unlimited())
+    }
+
+    /// Like [`Self::render`]. If the budget runs out, the rendering has an error of the kind [`ErrorKind::Limit`].
+    #[must_use]
+    pub fn render_within(&self, release: &Release, budget: &Budget) -> Rendering {
         with_large_stack(|| {
-            let heap = Heap::default();
+            let heap = Heap::within(budget);
             let paths = RefCell::new(self.files.iter().map(|file| file.path.clone()).collect());
             let context = Context {
                 chart: self,
@@ -40,10 +50,9 @@ impl Chart {
                 templates: Vec::new(),
                 crds: Vec::new(),
             };
-            if let Err(error) = run.render() {
-                run.rendering.errors.push(error);
-            }
-            run.rendering.steps = heap.steps();
+            let rendered = run.render();
+            let charged = heap.charge(budget).map_err(Error::from);
+            run.rendering.errors.extend(rendered.and(charged).err());
             run.rendering.output.files = context.paths.take();
             run.rendering
         })
@@ -53,19 +62,24 @@ impl Chart {
 /// Executes a Go template of an Argo CD ApplicationSet.
 ///
 /// # Errors
-/// Go's message if the template cannot be parsed or executed.
+/// Go's message if the template cannot be parsed or executed. Also if the budget runs out.
 pub fn expand(
     text: &str,
     data: &serde_json::Value,
     missing_key_is_error: bool,
+    budget: &Budget,
 ) -> Result<String, String> {
     if !text.contains("{{") {
         return Ok(text.to_owned());
     }
+    let data = data.to_string();
+    let over_limit = |_| OVER_LIMIT.to_owned();
+    budget
+        .spend(THREAD_STEPS + text.len() + data.len())
+        .map_err(over_limit)?;
     with_large_stack(|| {
-        let heap = Heap::default();
-        let data =
-            Written::parse(&data.to_string(), Syntax::Json).map_err(|error| error.message)?;
+        let heap = Heap::within(budget);
+        let data = Written::parse(&data, Syntax::Json).map_err(|error| error.message)?;
         let mut engine = Engine::new(&heap, Dialect::ArgoCd);
         engine.missing_key_is_error = missing_key_is_error;
         let unit = |template| Unit {
@@ -76,10 +90,9 @@ pub fn expand(
         template::parse(text)
             .and_then(|template| engine.add(unit(template)))
             .map_err(|error| error.message)?;
-        engine
-            .execute("", data.to_value(&heap, &Text::default()))
-            .map(|out| out.text)
-            .map_err(|failure| failure.message)
+        let out = engine.execute("", data.to_value(&heap, &Text::default()));
+        heap.charge(budget).map_err(over_limit)?;
+        out.map(|out| out.text).map_err(|failure| failure.message)
     })
 }
 
@@ -301,8 +314,8 @@ impl<'a> Run<'_, 'a> {
             }
         };
         for (path, problem) in schema
-            .violations(&template::to_serde(values.into()), &|| {
-                context.heap.spend(4)
+            .violations(&template::to_serde(values.into()), &|steps| {
+                context.heap.spend(steps)
             })
             .into_iter()
             .take(MAX_ERRORS)

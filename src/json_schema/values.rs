@@ -3,15 +3,15 @@
 use jsonschema::error::ValidationErrorKind;
 use serde_json::Value;
 
+use super::cost::{self, Estimator, Spend};
 use super::nodes::{Nodes, View};
-
-/// Upper limit for schemas nested in each other while one value is checked.
-const MAX_DEPTH: usize = 300;
+use crate::budget::{Budget, OverBudget};
+use crate::value::pattern;
 
 /// A compiled schema for values.
 #[derive(Debug)]
 pub struct ValuesSchema {
-    schema: Value,
+    estimator: Estimator,
     /// `None` if it has a pattern that only Go's engine accepts.
     validator: Option<jsonschema::Validator<Nodes>>,
 }
@@ -22,9 +22,7 @@ impl ValuesSchema {
     /// # Errors
     /// If the text is not JSON or not a schema.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let mut schema: Value = serde_json::from_str(text.trim_start_matches('\u{feff}'))
-            .map_err(|error| error.to_string())?;
-        keep_local_references(&mut schema, true);
+        let schema = read(text)?;
         let options = jsonschema::options_for::<Nodes>()
             .offline()
             .with_pattern_options(jsonschema::PatternOptions::regex());
@@ -33,19 +31,27 @@ impl ValuesSchema {
             Err(error) if matches!(error.kind(), ValidationErrorKind::Format { .. }) => None,
             Err(error) => return Err(error.masked().to_string()),
         };
-        Ok(Self { schema, validator })
+        Ok(Self {
+            estimator: Estimator::new(schema),
+            validator,
+        })
+    }
+
+    /// Charges the work of [`Self::parse`] in advance.
+    ///
+    /// # Errors
+    /// If the budget runs out.
+    pub fn charge_parsing(text: &str, budget: &Budget) -> Result<(), OverBudget> {
+        budget.spend(text.len())?;
+        pattern::charge_compiling(cost::patterns(&read(text).unwrap_or_default()), budget)
     }
 
     /// The path of each value that does not match, with words that follow its name.
     ///
-    /// References can make validation exponential. `spend` is called once per step in advance; if it refuses, nothing is checked.
-    pub fn violations(
-        &self,
-        values: &Value,
-        spend: &dyn Fn() -> bool,
-    ) -> Vec<(Vec<String>, String)> {
+    /// References can make validation exponential. `spend` is called with the steps in advance; if it refuses, nothing is checked.
+    pub fn violations(&self, values: &Value, spend: &Spend<'_>) -> Vec<(Vec<String>, String)> {
         let validator = self.validator.as_ref().filter(|validator| {
-            self.is_affordable(&self.schema, values, 0, spend)
+            self.estimator.is_affordable(View::Json(values), spend)
                 && !validator.is_valid(View::Json(values))
         });
         let mut violations = Vec::new();
@@ -73,62 +79,13 @@ impl ValuesSchema {
         }
         violations
     }
-
-    fn is_affordable(
-        &self,
-        schema: &Value,
-        value: &Value,
-        depth: usize,
-        spend: &dyn Fn() -> bool,
-    ) -> bool {
-        let visit =
-            |schema: &Value, value: &Value| self.is_affordable(schema, value, depth + 1, spend);
-        if depth > MAX_DEPTH || !spend() {
-            return false;
-        }
-        let Some(keywords) = schema.as_object() else {
-            return children(schema).all(|schema| visit(schema, value));
-        };
-        keywords
-            .iter()
-            .all(|(keyword, inner)| match keyword.as_str() {
-                "$ref" => inner
-                    .as_str()
-                    .and_then(|reference| self.schema.pointer(reference.get(1..)?))
-                    .is_none_or(|target| visit(target, value)),
-                "allOf" | "anyOf" | "oneOf" | "not" | "if" | "then" | "else" | "propertyNames" => {
-                    visit(inner, value)
-                }
-                "dependencies" | "dependentSchemas" => {
-                    children(inner).all(|schema| visit(schema, value))
-                }
-                "properties" => value
-                    .as_object()
-                    .into_iter()
-                    .flatten()
-                    .all(|(key, value)| visit(&inner[key], value)),
-                "patternProperties" => {
-                    children(inner).all(|schema| children(value).all(|value| visit(schema, value)))
-                }
-                "items"
-                | "prefixItems"
-                | "additionalItems"
-                | "contains"
-                | "additionalProperties"
-                | "unevaluatedItems"
-                | "unevaluatedProperties" => children(value).all(|value| visit(inner, value)),
-                _ => true,
-            })
-    }
 }
 
-fn children(value: &Value) -> impl Iterator<Item = &Value> {
-    value.as_array().into_iter().flatten().chain(
-        value
-            .as_object()
-            .into_iter()
-            .flat_map(|object| object.values()),
-    )
+fn read(text: &str) -> Result<Value, String> {
+    let mut schema = serde_json::from_str(text.trim_start_matches('\u{feff}'))
+        .map_err(|error| error.to_string())?;
+    keep_local_references(&mut schema, true);
+    Ok(schema)
 }
 
 /// Keeps only references that are plain pointers into this document.
@@ -137,9 +94,7 @@ fn keep_local_references(schema: &mut Value, is_root: bool) {
         Value::Object(object) => object.retain(|keyword, inner| {
             keep_local_references(inner, false);
             match (keyword.as_str(), inner.as_str()) {
-                ("$ref", Some(reference)) => {
-                    reference == "#" || reference.starts_with("#/") && !reference.contains('%')
-                }
+                ("$ref", Some(reference)) => cost::is_pointer(reference),
                 ("$schema", Some(draft)) => is_root && draft.contains("json-schema.org/draft"),
                 ("$id" | "$dynamicRef" | "$recursiveRef", Some(_)) => false,
                 _ => true,

@@ -9,11 +9,14 @@ use super::accumulate::{Accumulation, Layer, absent_submodules};
 use super::charts::Charts;
 use super::resource::Resource;
 use super::{Build, Error, Note, Options, Result, Value, emit};
+use crate::budget::Budget;
 use crate::source::ProjectFiles;
 use crate::span::{Gap, Location, Origin, OriginId, OriginRole, RenderedText, SourceId, Span};
 
 /// Limits time and memory on hostile input. One unit is about one comparison, or one byte that is kept.
 const WORK_LIMIT: usize = 400_000_000;
+/// The units of work in one step of a [`Budget`].
+const WORK_PER_STEP: usize = 10;
 /// The work of one value, without its text.
 pub(super) const VALUE_WORK: usize = 200;
 /// How deep values can be nested: all walks over them are recursive.
@@ -39,6 +42,9 @@ pub struct Builder<'f> {
     pub(super) absent_submodules: Vec<String>,
     pub(super) charts: Charts,
     work: usize,
+    /// The steps that `budget` was charged for.
+    steps: usize,
+    budget: Option<&'f Budget>,
 }
 
 impl<'f> Builder<'f> {
@@ -60,6 +66,17 @@ impl<'f> Builder<'f> {
             absent_submodules: Vec::new(),
             charts: Charts::default(),
             work: 0,
+            steps: 0,
+            budget: None,
+        }
+    }
+
+    /// Charges the work to a budget. The build fails if that runs out.
+    #[must_use]
+    pub fn within(self, budget: &'f Budget) -> Self {
+        Self {
+            budget: Some(budget),
+            ..self
         }
     }
 
@@ -230,11 +247,21 @@ impl<'f> Builder<'f> {
     /// Counts work, and fails at `at` when there is too much.
     pub(super) fn spend(&mut self, work: usize, at: OriginId) -> Result {
         self.work = self.work.saturating_add(work);
-        if self.work > WORK_LIMIT {
+        let steps = self.work.min(WORK_LIMIT) / WORK_PER_STEP - self.steps;
+        self.steps += steps;
+        let is_over_budget = self
+            .budget
+            .is_some_and(|budget| budget.spend(steps).is_err());
+        if is_over_budget || self.work > WORK_LIMIT {
             let error = self.error(at, "kustomization is too large for seaworthy to build");
             return Err(error.help("check the output of `kustomize build` instead"));
         }
         Ok(())
+    }
+
+    /// Counts the work of so many steps of a [`Budget`].
+    pub(super) fn spend_steps(&mut self, steps: usize, at: OriginId) -> Result {
+        self.spend(steps.saturating_mul(WORK_PER_STEP), at)
     }
 
     /// Counts the work of copying or walking a value that is `depth` levels below its object.

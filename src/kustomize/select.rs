@@ -2,7 +2,7 @@
 
 use super::resource::{Id, Resource};
 use super::{Builder, Result, Value};
-use crate::value::pattern::Pattern;
+use crate::value::pattern::{Pattern, Size};
 
 /// A regular expression. Most are plain words, which are compared without compiling anything.
 pub(super) enum Matcher {
@@ -127,6 +127,15 @@ impl Builder<'_> {
             resources.len() * (40 + selector.requirements.len()),
             target.origin,
         )?;
+        for matcher in selector.parts.iter().flatten() {
+            if let Matcher::Pattern(pattern) = matcher {
+                let names = resources.iter().flat_map(Resource::names);
+                self.spend_steps(
+                    pattern.size().searching(names.map(str::len).sum()),
+                    target.origin,
+                )?;
+            }
+        }
         Ok((0..resources.len())
             .filter(|&index| selector.targets(&resources[index]))
             .collect())
@@ -168,11 +177,12 @@ impl Builder<'_> {
 
     /// A matcher for `text`. If that is more than a word, it is compiled between the two parts of `frame`.
     pub(super) fn matcher(&mut self, text: &str, frame: [&str; 2], at: &Value) -> Result<Matcher> {
-        const COMPILE_WORK: usize = 100_000;
         if !text.contains(['\\', '+', '*', '?', '(', ')', '|', '[', '^', '$']) {
             return Ok(Matcher::Literal(text.to_owned()));
         }
-        self.spend(COMPILE_WORK, at.origin)?;
+        self.spend_steps(50 * text.len(), at.origin)?;
+        let cost = Size::of(text).compiling();
+        self.spend_steps(cost.steps + cost.bytes / 8, at.origin)?;
         // Go reads braces that are not a repetition, as in `${NAME}`, as themselves.
         let escaped = text.replace('{', "\\{");
         let compile = |text| Pattern::checked(&frame.join(text));

@@ -9,6 +9,7 @@ use crate::finding::{Entry, Label, Violation};
 use crate::fix;
 use crate::render::{BUILD_FAILED, Diagnostic};
 use crate::rule::{RuleViolation, violation_at};
+use crate::span::SourceId;
 use crate::value::placeholder;
 
 /// The errors and warnings of all renderings of a set.
@@ -50,6 +51,17 @@ pub(super) fn gaps(map: &SourceMap<'_>, inputs: &[Input]) -> Vec<Entry> {
         }));
     }
     entries
+}
+
+/// One entry for each text on which a check ran out of its budget.
+pub(super) fn over_budget(
+    checks: Vec<(SourceId, String)>,
+    inputs: &[Input],
+) -> impl Iterator<Item = Entry> {
+    checks.into_iter().map(|(source, check)| {
+        let reason = format!("not fully checked: {check} is too large for its share of the budget for time and memory");
+        gap(&inputs[source.0 as usize].path, &reason)
+    })
 }
 
 /// Whether an error is about a placeholder, which a script fills in before it runs kustomize.

@@ -86,7 +86,7 @@ pub(super) fn lint(
         findings: unread.collect(),
         ..SetResult::default()
     };
-    let mut not_evaluated = Vec::new();
+    let (mut not_evaluated, mut over_budget) = (Vec::new(), Vec::new());
     let mut revealed = diagnostics::violations(linter, &map);
     chart_view::adjust(linter, &map, &set, &mut revealed);
     revealed.extend(chart_view::hardcoded_namespaces(linter, &map, &set));
@@ -111,6 +111,7 @@ pub(super) fn lint(
         let found = violations(linter, set, &policies, &pending);
         add_findings(&builder, set, found, &mut outcome);
         not_evaluated.extend(set.not_evaluated());
+        over_budget.extend(set.take_over_budget());
         show(set, &name, &|location| builder.place(location));
     };
     let alternatives = duplicate.as_ref().map_or_else(Vec::new, |_| split(&set));
@@ -137,6 +138,8 @@ pub(super) fn lint(
     outcome.entries.extend(diagnostics::gaps(&map, inputs));
     outcome
         .entries
+        .extend(diagnostics::over_budget(over_budget, inputs));
+    outcome.entries
         .extend(linter.enforced.gaps(&set, inputs, &map));
     outcome.secrets = Secrets::of([&set, &written], inputs, &map, &outcome);
     if linter.hashes_lines {

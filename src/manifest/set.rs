@@ -1,7 +1,8 @@
 //! Sets of objects that are applied together.
 
 use std::borrow::Cow;
-use std::sync::{Arc, OnceLock};
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use rustc_hash::FxHashMap;
 
@@ -53,6 +54,7 @@ pub struct ObjectSet<'t> {
     /// The control-plane components, computed on first use.
     components: OnceLock<Vec<Component<'t>>>,
     index: Index<'t>,
+    over_budget: Mutex<BTreeMap<SourceId, String>>,
 }
 
 impl<'t> ObjectSet<'t> {
@@ -146,6 +148,13 @@ impl<'t> ObjectSet<'t> {
                 (None, _) => self.crds(object).faults(root, api_version, kind, minor),
             };
         }
+        if verdict
+            .faults
+            .iter()
+            .any(|fault| matches!(fault.problem, Problem::OverBudget))
+        {
+            self.add_over_budget(object.source, format!("the schema of `{kind}`"));
+        }
         // SOPS removes this field on decryption: <https://github.com/getsops/sops#encryption-protocol>.
         let sops = root.get("sops").filter(|sops| sops.get("mac").is_some());
         let is_sops = |fault: &Fault<'_>| sops.is_some_and(|sops| fault.node.id() == sops.id());
@@ -162,6 +171,25 @@ impl<'t> ObjectSet<'t> {
             let unknown = unknown.filter(|problem| matches!(problem, Problem::NotEvaluated));
             unknown.map(|_| object.source)
         })
+    }
+
+    /// Records that a check of a text ran out of its budget. `what` names the check, such as ``rule `acme-owner` ``.
+    pub fn add_over_budget(&self, source: SourceId, what: String) {
+        let mut all = self
+            .over_budget
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        all.entry(source).or_insert(what);
+    }
+
+    /// Takes each text that was not checked completely so far, with the first check that ran out.
+    pub fn take_over_budget(&self) -> BTreeMap<SourceId, String> {
+        std::mem::take(
+            &mut self
+                .over_budget
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner),
+        )
     }
 
     /// Returns all control-plane and node components. Objects added after the first call are not seen.

@@ -6,6 +6,7 @@ use std::mem;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use super::Rendering;
+use crate::budget::{Amount, Budget};
 use crate::helm::{self, Chart};
 use crate::source::{ProjectFiles, ReadError};
 
@@ -32,6 +33,7 @@ pub(crate) struct Memo<T>(Mutex<BTreeMap<u64, Entry<T>>>);
 struct Entry<T> {
     value: Arc<T>,
     accesses: Arc<Accesses>,
+    cost: Amount,
     is_used: bool,
 }
 
@@ -56,30 +58,56 @@ impl<T> Memo<T> {
         files: &dyn ProjectFiles,
         compute: impl FnOnce(&Recorder<'_>) -> T,
     ) -> Arc<T> {
-        let mut hasher = DefaultHasher::new();
+        self.get_within(key, files, &Budget::unlimited(), |files, _| compute(files))
+    }
+
+    /// Like [`Self::get`]. A known result costs as much as computing it, so the outcome never depends on who came first.
+    pub(super) fn get_within(
+        &self,
+        key: impl Hash,
+        files: &dyn ProjectFiles,
+        budget: &Budget,
+        compute: impl FnOnce(&Recorder<'_>, &Budget) -> T,
+    ) -> Arc<T> {
+        let (left, mut hasher) = (budget.left(), DefaultHasher::new());
         key.hash(&mut hasher);
-        let key = hasher.finish();
-        let known = lock(&self.0).get_mut(&key).map(|entry| {
-            entry.is_used = true;
-            (entry.value.clone(), entry.accesses.clone())
-        });
-        if let Some((value, _)) = known.filter(|(_, accesses)| accesses.are_current(files)) {
-            return value;
-        }
-        let recorder = Recorder {
-            files,
-            accesses: Mutex::default(),
+        let complete = hasher.finish();
+        // A result that ran out is valid only for the same budget.
+        left.hash(&mut hasher);
+        let exhausted = hasher.finish();
+        let known = |key| {
+            let (value, accesses, cost) = lock(&self.0).get_mut(&key).map(|entry| {
+                entry.is_used = true;
+                (entry.value.clone(), entry.accesses.clone(), entry.cost)
+            })?;
+            let applies = key == exhausted || left.covers(cost);
+            (applies && accesses.are_current(files)).then_some((value, cost))
         };
-        let value = Arc::new(compute(&recorder));
-        let accesses = Arc::new(mem::take(&mut *lock(&recorder.accesses)));
-        lock(&self.0).insert(
-            key,
-            Entry {
-                value: value.clone(),
-                accesses,
-                is_used: true,
-            },
-        );
+        let (value, cost) = known(complete)
+            .or_else(|| known(exhausted))
+            .unwrap_or_else(|| {
+                let recorder = Recorder {
+                    files,
+                    accesses: Mutex::default(),
+                };
+                let own = Budget::new(left);
+                let value = Arc::new(compute(&recorder, &own));
+                let entry = Entry {
+                    value: value.clone(),
+                    accesses: Arc::new(mem::take(&mut *lock(&recorder.accesses))),
+                    cost: own.charged(),
+                    is_used: true,
+                };
+                let key = if own.is_exhausted() {
+                    exhausted
+                } else {
+                    complete
+                };
+                lock(&self.0).insert(key, entry);
+                (value, own.charged())
+            });
+        // The caller looks at the budget.
+        let _ = budget.charge(cost);
         value
     }
 

@@ -229,7 +229,8 @@ impl Job<'_> {
             random,
             undecided,
             ..
-        } = self.renderer.render_chart(chart, release);
+        } = chart.render_within(release, self.budget);
+        self.budget.spend(0)?;
         for file in output.files.iter().filter(|file| file.contains(".tgz/")) {
             self.rendering.archived.insert(
                 file.clone(),
@@ -287,14 +288,19 @@ impl Job<'_> {
     }
 
     fn load_chart(&self, path: &str) -> Arc<std::result::Result<Chart, helm::Error>> {
-        self.renderer.cache.charts.get(path, self.files, |files| {
-            Chart::load_with_dependencies(files, path)
+        let charts = &self.renderer.cache.charts;
+        charts.get_within(path, self.files, self.budget, |files, budget| {
+            Chart::load_within(files, path, budget)
         })
     }
 
     fn chart_error(&mut self, error: &helm::Error, install: &Install) -> Stop {
         if error.kind == ErrorKind::LfsPointer {
             return Stop::Gap(install.origin, error.message.clone());
+        }
+        if error.kind == ErrorKind::Limit && !self.settings.is_exact {
+            let reason = format!("not rendered: {}", chart_findings::summary(error));
+            return Stop::Gap(install.origin, reason);
         }
         let has_variables = install.release.name.contains("${")
             || install

@@ -7,6 +7,7 @@ use super::repositories::{Checkout, Repositories, used_paths};
 use super::{
     BUILD_FAILED, Diagnostic, Renderer, Rendering, Resource, Resources, Settings, paths, values,
 };
+use crate::budget::{Budget, OverBudget};
 use crate::kustomize::{self, Builder, Value};
 use crate::manifest::{is_cluster_scoped, is_named_cluster_scoped};
 use crate::source::ProjectFiles;
@@ -16,6 +17,9 @@ use crate::yaml;
 
 pub(super) type Result<T> = std::result::Result<T, Stop>;
 
+/// The steps of a rendering that has no objects.
+const JOB_STEPS: usize = 2000;
+
 /// Why a rendering has no objects.
 pub(super) enum Stop {
     /// The real tool refuses it.
@@ -24,6 +28,14 @@ pub(super) enum Stop {
     Gap(OriginId, String),
     /// kustomize refuses it.
     Build(kustomize::Error),
+    /// The budget ran out.
+    OverBudget,
+}
+
+impl From<OverBudget> for Stop {
+    fn from(_: OverBudget) -> Self {
+        Self::OverBudget
+    }
 }
 
 impl From<kustomize::Error> for Stop {
@@ -91,6 +103,7 @@ pub(super) struct Job<'a> {
     pub(super) settings: &'a Settings,
     pub(super) files: &'a dyn ProjectFiles,
     pub(super) inputs: &'a Inputs,
+    pub(super) budget: &'a Budget,
     pub(super) builder: Builder<'a>,
     /// The result so far, without what the builder has.
     pub(super) rendering: Rendering,
@@ -101,14 +114,16 @@ impl<'a> Job<'a> {
         renderer: &'a Renderer<'a>,
         files: &'a dyn ProjectFiles,
         inputs: &'a Inputs,
+        budget: &'a Budget,
         options: kustomize::Options,
     ) -> Self {
-        let builder = Builder::new(files, options);
+        let builder = Builder::new(files, options).within(budget);
         Self {
             renderer,
             settings: renderer.settings,
             files,
             inputs,
+            budget,
             builder,
             rendering: Rendering::default(),
         }
@@ -130,7 +145,15 @@ impl<'a> Job<'a> {
             self.begin(metadata.get("name").unwrap_or(metadata).origin)?;
             render(&mut self, metadata, spec)
         });
-        self.finish(objects)
+        let mut rendering = self.finish(objects);
+        // The budget can run out before the object is read.
+        if rendering.anchor.is_none() {
+            rendering.anchor = Some(Location {
+                source: rendering.output.add_file(&resource.file),
+                ..Location::default()
+            });
+        }
+        rendering
     }
 
     pub(super) fn build_directory(&mut self, directory: &str) -> Result<Vec<Value>> {
@@ -159,13 +182,20 @@ impl<'a> Job<'a> {
 
     fn begin(&mut self, anchor: OriginId) -> Result<()> {
         self.rendering.anchor = Some(self.builder.location(anchor));
-        if self.renderer.is_exhausted() {
-            return Err(Stop::Gap(
-                anchor,
-                "not rendered: the project takes too much memory or time".into(),
-            ));
-        }
-        Ok(())
+        Ok(self.budget.spend(JOB_STEPS)?)
+    }
+
+    /// Counts the work of copying a value and looking up each of its keys.
+    pub(super) fn spend_on(&self, value: &Value) -> Result<()> {
+        let entries = value.entries();
+        let keys: usize = entries.iter().map(|entry| entry.key.len()).sum();
+        self.budget
+            .spend(10 + (keys + value.text().len()) / 4 + entries.len().pow(2) / 32)?;
+        let mut children = entries
+            .iter()
+            .map(|entry| &entry.value)
+            .chain(value.items());
+        children.try_for_each(|child| self.spend_on(child))
     }
 
     pub(super) fn finish(mut self, objects: Result<Vec<Value>>) -> Rendering {
@@ -176,6 +206,7 @@ impl<'a> Job<'a> {
                 self.rendering.error = Some(*error);
                 Ok(Vec::new())
             }
+            Err(Stop::OverBudget) => Ok(Vec::new()),
             Err(Stop::Gap(at, reason)) => {
                 self.builder.add_gap(at, reason);
                 Ok(Vec::new())
@@ -196,6 +227,9 @@ impl<'a> Job<'a> {
                     ..Location::default()
                 }
             });
+            if self.budget.is_exhausted() {
+                rendering.anchor.get_or_insert(location);
+            }
             rendering.error = Some(Diagnostic::new(
                 BUILD_FAILED,
                 location,
@@ -307,6 +341,7 @@ impl<'a> Job<'a> {
     }
 
     pub(super) fn read_text(&self, path: &str) -> Option<String> {
+        self.budget.spend(self.files.read(path).ok()?.len()).ok()?;
         self.files.text(path)
     }
 

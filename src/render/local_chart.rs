@@ -6,13 +6,15 @@ use std::sync::Arc;
 use rayon::prelude::*;
 
 use super::chart_findings::{self, ChartInfo};
+use super::shares::{Account, Identity, Reserve};
 use super::walk::Walk;
 use super::{Candidate, Renderer, Rendering, Repositories, Resource, Root, Start, paths};
+use crate::budget::{Amount, Budget};
 use crate::helm::{self, Chart, ErrorKind, FileSpan, Release, ValuesLayer};
 use crate::source::ProjectFiles;
 use crate::span::{Gap, Location, RenderedText, Span};
 
-/// Upper limit for the files in `ci/` that are rendered. Each has a budget of its own.
+/// Upper limit for the files in `ci/` that are rendered.
 const MAX_CI_FILES: usize = 100;
 
 /// A file given with `--values`.
@@ -36,61 +38,66 @@ struct Variant<'v> {
 }
 
 impl Renderer<'_> {
-    /// One root for each rendering of each chart. `deployed` are the charts that releases use.
+    /// One root for each rendering of each chart. The charts come with their shares; `deployed` are those that releases use.
     pub(super) fn chart_roots(
         &self,
         candidates: &[Candidate],
+        shares: &[(Arc<str>, Amount)],
         repositories: &Repositories,
-
         deployed: &BTreeSet<&str>,
+        reserve: &mut Reserve<'_>,
     ) -> Vec<Root> {
-        let charts: Vec<_> = candidates
-            .iter()
-            .filter(|one| one.start == Some(Start::Chart))
-            .map(|one| one.path.clone())
-            .collect();
+        let charts = charts_among(candidates);
         let is_gitops = candidates
             .iter()
             .flat_map(|file| &file.resources)
             .any(Resource::deploys);
-
-        let roots = charts.par_iter().flat_map_iter(|chart| {
+        let roots = reserve.render(shares, |chart, account| {
             let file: Arc<str> = paths::below(chart, "Chart.yaml").into();
             let is_deployed = deployed.contains(&**chart);
-            let renderings = self.local_chart(chart, &charts, is_deployed, is_gitops);
+            let renderings = self.local_chart(chart, &charts, is_deployed, is_gitops, account);
+            let root = |(index, (rendering, left)): (usize, (Arc<Rendering>, Amount))| {
+                // A chart of Applications that is installed by hand starts a cluster.
+                let is_start =
+                    index == 0 && !is_deployed && Resource::may_be_in(&rendering.output.text);
+                let resources = if is_start {
+                    Resource::in_rendering(&rendering)
+                } else {
+                    Vec::new()
+                };
+                let walk = Walk::new(self, account, repositories, true);
+                Root {
+                    start: Start::Chart,
+                    files: vec![file.clone()],
+                    listed: BTreeSet::new(),
+                    units: walk.run(Some(rendering), resources, left),
+                }
+            };
             renderings
                 .into_iter()
                 .enumerate()
-                .map(move |(index, rendering)| {
-                    // A chart of Applications that is installed by hand starts a cluster.
-                    let is_start =
-                        index == 0 && !is_deployed && Resource::may_be_in(&rendering.output.text);
-                    let resources = if is_start {
-                        Resource::in_rendering(&rendering)
-                    } else {
-                        Vec::new()
-                    };
-                    let units = Walk::new(self, repositories, true).run(Some(rendering), resources);
-                    Root {
-                        start: Start::Chart,
-                        files: vec![file.clone()],
-                        listed: BTreeSet::new(),
-                        units,
-                    }
-                })
+                .map(root)
+                .collect::<Vec<_>>()
         });
-        roots.collect()
+        roots.into_iter().flatten().collect()
     }
 
     /// All renderings of the chart in a directory. `charts` are all charts of the project; `is_deployed` says whether a
     /// release uses this one, and `is_gitops` whether the project has releases at all. Some of them cannot be rendered.
+    /// Each rendering comes with the rest of its share.
     fn local_chart(
         &self,
         directory: &str,
         charts: &[Arc<str>],
         is_deployed: bool,
         is_gitops: bool,
-    ) -> Vec<Arc<Rendering>> {
+        account: &Account,
+    ) -> Vec<(Arc<Rendering>, Amount)> {
+        let render = |variant: Variant<'_>, share| {
+            let mut identity = Identity::of_file(&paths::below(directory, "Chart.yaml"));
+            identity.object[1] = variant.values.last().map_or("", |file| &file.path).into();
+            account.pay(identity, share, |budget| self.variant(variant, budget))
+        };
         // A values file inside a chart belongs to that chart.
         let contains =
             |chart: &str, file: &ValuesFile| paths::relative(chart, &file.path).is_some();
@@ -106,7 +113,7 @@ impl Renderer<'_> {
             includes_crds: false,
         };
         if !given.is_empty() {
-            return vec![self.variant(variant)];
+            return vec![render(variant, account.share)];
         }
         let names = |directory: &str| {
             self.files
@@ -142,15 +149,20 @@ impl Renderer<'_> {
             || paths::ancestors(directory)
                 .flat_map(names)
                 .any(supplies_values);
-        let mut all = vec![self.variant(Variant {
-            expects_values,
-            ..variant
-        })];
+        let share = account.share / (1 + tests.len());
+        let mut all = vec![render(
+            Variant {
+                expects_values,
+                ..variant
+            },
+            share,
+        )];
         all.par_extend(
             tests
                 .par_chunks(1)
-                .map(|values| self.variant(Variant { values, ..variant })),
+                .map(|values| render(Variant { values, ..variant }, share)),
         );
+        let (mut all, left): (Vec<_>, Vec<_>) = all.into_iter().unzip();
         let needs_values = |rendering: &Arc<Rendering>| {
             rendering
                 .chart
@@ -167,7 +179,7 @@ impl Renderer<'_> {
                 all[index] = Arc::new(without_objects(&all[index]));
             }
         }
-        all
+        all.into_iter().zip(left).collect()
     }
 
     /// Renders the chart in a directory with its defaults and with `crds/`, even if it is a dependency or needs values.
@@ -178,40 +190,30 @@ impl Renderer<'_> {
             is_authors: true,
             expects_values: true,
             includes_crds: true,
-        })
+        }, &Budget::unlimited())
     }
 
-    fn variant(&self, variant: Variant<'_>) -> Arc<Rendering> {
-        self.cached(variant, |files| {
-            let chart = self.cache.charts.get(variant.directory, files, |files| {
-                Chart::load_with_dependencies(files, variant.directory)
-            });
+    fn variant(&self, variant: Variant<'_>, budget: &Budget) -> Arc<Rendering> {
+        self.cached(variant, budget, |files, budget| {
+            let chart =
+                self.cache
+                    .charts
+                    .get_within(variant.directory, files, budget, |files, budget| {
+                        Chart::load_within(files, variant.directory, budget)
+                    });
             let mut rendering = Rendering {
                 directory: Some(variant.directory.to_owned()),
                 ..Rendering::default()
             };
             match &*chart {
-                Ok(chart) if !self.is_exhausted() => {
-                    self.render_variant(chart, variant, files, &mut rendering)
-                }
-                other => {
+                Ok(chart) => self.render_variant(chart, variant, files, budget, &mut rendering),
+                Err(error) => {
                     let start = FileSpan {
                         path: paths::below(variant.directory, "Chart.yaml").into(),
                         span: Span::default(),
                     };
-                    let location = *rendering
-                        .anchor
-                        .insert(locate(&mut rendering.output, &start));
-                    match other {
-                        Err(error) => {
-                            add_errors(&mut rendering, std::slice::from_ref(error), variant);
-                        }
-                        Ok(_) => rendering.output.gaps.push(Gap {
-                            location,
-                            reason: "not rendered: the project produces too many objects"
-                                .to_owned(),
-                        }),
-                    }
+                    rendering.anchor = Some(locate(&mut rendering.output, &start));
+                    add_errors(&mut rendering, std::slice::from_ref(error), variant);
                 }
             }
             rendering
@@ -223,6 +225,7 @@ impl Renderer<'_> {
         chart: &Chart,
         variant: Variant<'_>,
         files: &dyn ProjectFiles,
+        budget: &Budget,
         rendering: &mut Rendering,
     ) {
         // A short name, so that names derived from it are not too long only because of it.
@@ -247,7 +250,7 @@ impl Renderer<'_> {
             random,
             undecided,
             ..
-        } = self.render_chart(chart, &release);
+        } = chart.render_within(&release, budget);
         // Only files that play a part are kept. Others, such as those in `crds/`, are checked as they are written.
         let templates = paths::below(variant.directory, "templates") + "/";
         let own: Vec<_> = output
@@ -341,6 +344,13 @@ fn keep_archived(rendering: &mut Rendering, chart: &Chart) {
             chart.text_of(path).unwrap_or_default().to_owned(),
         )
     }));
+}
+
+pub(super) fn charts_among(candidates: &[Candidate]) -> Vec<Arc<str>> {
+    let charts = candidates
+        .iter()
+        .filter(|one| one.start == Some(Start::Chart));
+    charts.map(|one| one.path.clone()).collect()
 }
 
 /// Turns errors into findings and one gap. Returns whether the chart only lacks values.

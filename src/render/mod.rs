@@ -15,20 +15,21 @@ mod paths;
 mod repositories;
 mod resource;
 mod roots;
+mod shares;
 mod values;
 mod walk;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::Instant;
 
 use serde::Deserialize;
 
+use crate::budget::{Amount, Budget};
 use crate::helm::RemoteChart;
 use crate::kustomize::{self, Removal};
 use crate::source::ProjectFiles;
 use crate::span::{Gap, Location, RenderedText};
+use crate::yaml::Tree;
 use job::{Inputs, Job};
 
 pub(crate) use cache::Memo;
@@ -44,11 +45,8 @@ pub use walk::Unit;
 /// The ID of the rule that reports what kustomize, Flux or Argo CD refuses to build.
 pub const BUILD_FAILED: &str = "build-failed";
 
-/// The most text that one run renders, in bytes. Objects that refer to each other can multiply a small project.
-const MAX_OUTPUT: usize = 256 << 20;
-
-/// The most seconds that one run spends on slow renderings. Only whole seconds count, so ordinary ones cost nothing.
-const MAX_SECONDS: usize = 120;
+/// The reason of the gap for a rendering that runs out of its budget.
+const OVER_BUDGET: &str = "not rendered: too large for its share of the budget for time and memory";
 
 /// The objects of one kustomization, release or application. The source of each location is an index into `output.files`.
 #[derive(Debug, Default)]
@@ -150,9 +148,6 @@ pub struct Renderer<'a> {
     files: &'a dyn ProjectFiles,
     settings: &'a Settings,
     cache: &'a RenderCache,
-    /// Bytes rendered so far.
-    output: AtomicUsize,
-    seconds: AtomicUsize,
 }
 
 impl<'a> Renderer<'a> {
@@ -166,16 +161,20 @@ impl<'a> Renderer<'a> {
             files,
             settings,
             cache,
-            output: AtomicUsize::new(0),
-            seconds: AtomicUsize::new(0),
         }
     }
 
-    /// Builds the kustomization in a directory.
-    pub fn kustomization(&self, directory: &str) -> Arc<Rendering> {
-        self.cached(directory, |files| {
+    /// Builds the kustomization in a directory. If the budget runs out, the result is a gap.
+    pub fn kustomization(&self, directory: &str, budget: &Budget) -> Arc<Rendering> {
+        self.cached(directory, budget, |files, budget| {
             let inputs = Inputs::default();
-            let mut job = Job::new(self, files, &inputs, self.settings.kustomize_options());
+            let mut job = Job::new(
+                self,
+                files,
+                &inputs,
+                budget,
+                self.settings.kustomize_options(),
+            );
             let objects = job.build_directory(directory);
             job.finish(objects)
         })
@@ -187,74 +186,62 @@ impl<'a> Renderer<'a> {
         resource: &Resource,
         cluster: &Resources,
         repositories: &Repositories,
+        budget: &Budget,
     ) -> Arc<Rendering> {
         let inputs = Inputs::resolve(resource, cluster, repositories);
-        self.cached((resource, &inputs), |files| match &*resource.kind {
-            "Kustomization" => {
-                let files = flux::Artifact::new(files, &inputs, self.settings);
-                Job::new(self, &files, &inputs, flux::options()).run(resource, flux::kustomization)
-            }
-            "HelmRelease" => {
-                Job::new(self, files, &inputs, flux::options()).run(resource, flux::helm_release)
-            }
-            kind => {
-                let render = if kind == "Application" {
-                    argo::application
-                } else {
-                    argo::application_set
-                };
-                Job::new(self, files, &inputs, self.settings.kustomize_options())
+        self.cached(
+            (resource, &inputs),
+            budget,
+            |files, budget| match &*resource.kind {
+                "Kustomization" => {
+                    let files = flux::Artifact::new(files, &inputs, self.settings);
+                    Job::new(self, &files, &inputs, budget, flux::options())
+                        .run(resource, flux::kustomization)
+                }
+                "HelmRelease" => Job::new(self, files, &inputs, budget, flux::options())
+                    .run(resource, flux::helm_release),
+                kind => {
+                    let render = if kind == "Application" {
+                        argo::application
+                    } else {
+                        argo::application_set
+                    };
+                    Job::new(
+                        self,
+                        files,
+                        &inputs,
+                        budget,
+                        self.settings.kustomize_options(),
+                    )
                     .run(resource, render)
-            }
-        })
+                }
+            },
+        )
     }
 
     fn cached(
         &self,
         key: impl std::hash::Hash,
-        render: impl FnOnce(&dyn ProjectFiles) -> Rendering,
+        budget: &Budget,
+        render: impl FnOnce(&dyn ProjectFiles, &Budget) -> Rendering,
     ) -> Arc<Rendering> {
-        let rendering = self
-            .cache
-            .renderings
-            .get((key, self.settings), self.files, |files| {
-                let start = Instant::now();
-                let mut rendering = render(files);
-                self.seconds
-                    .fetch_add(start.elapsed().as_secs() as usize, Ordering::Relaxed);
-                // Origins also point into the files of the objects that asked for the rendering.
-                let inputs = rendering
-                    .output
-                    .files
-                    .iter()
-                    .filter(|path| files.has_read(path));
-                rendering.inputs = inputs.cloned().collect();
-                rendering.inputs.sort();
-                rendering.output.shrink_to_fit();
-                rendering
-            });
-        self.output
-            .fetch_add(rendering.output.text.len(), Ordering::Relaxed);
-        rendering
-    }
-
-    /// Work far beyond that of a large chart counts against the limit of the run, as output does.
-    fn render_chart(
-        &self,
-        chart: &crate::helm::Chart,
-        release: &crate::helm::Release,
-    ) -> crate::helm::Rendering {
-        let rendering = chart.render(release);
-        self.output.fetch_add(
-            4 * rendering.steps.saturating_sub(5_000_000),
-            Ordering::Relaxed,
-        );
-        rendering
-    }
-
-    fn is_exhausted(&self) -> bool {
-        self.output.load(Ordering::Relaxed) > MAX_OUTPUT
-            || self.seconds.load(Ordering::Relaxed) > MAX_SECONDS
+        let renderings = &self.cache.renderings;
+        renderings.get_within((key, self.settings), self.files, budget, |files, budget| {
+            let mut rendering = render(files, budget);
+            if budget.is_exhausted() || budget.charge(rendering.cost_of_checking()).is_err() {
+                return rendering.to_gap(OVER_BUDGET);
+            }
+            // Origins also point into the files of the objects that asked for the rendering.
+            let inputs = rendering
+                .output
+                .files
+                .iter()
+                .filter(|path| files.has_read(path));
+            rendering.inputs = inputs.cloned().collect();
+            rendering.inputs.sort();
+            rendering.output.shrink_to_fit();
+            rendering
+        })
     }
 }
 
@@ -273,6 +260,43 @@ impl Rendering {
     #[must_use]
     pub fn path_of(&self, location: Location) -> &Arc<str> {
         &self.output.files[location.source.0 as usize]
+    }
+
+    /// Estimates the work of keeping the output and running the rules on it.
+    fn cost_of_checking(&self) -> Amount {
+        let text = &self.output.text;
+        let count = |needle: &str| memchr::memmem::find_iter(text.as_bytes(), needle).count();
+        // A mapping in a list can be a container, with a dozen findings.
+        let (fields, items) = (count("\n") + count(","), count("- ") + count("{"));
+        let aliased = match text.contains('&') && text.contains('*') {
+            true => Tree::from_yaml(text).aliased_bytes(),
+            false => 0,
+        };
+        Amount {
+            steps: 2 * text.len()
+                + 20 * fields
+                + 500 * items
+                + 50 * aliased
+                + 500 * self.warnings.len(),
+            bytes: 4 * text.len(),
+        }
+    }
+
+    /// A gap at the location that asks for the rendering, in place of all its results.
+    fn to_gap(&self, reason: &str) -> Self {
+        let mut gap = Self {
+            directory: self.directory.clone(),
+            ..Self::default()
+        };
+        gap.anchor = self.anchor.map(|anchor| Location {
+            source: gap.output.add_file(self.path_of(anchor)),
+            ..anchor
+        });
+        let reason = reason.to_owned();
+        gap.output
+            .gaps
+            .extend(gap.anchor.map(|location| Gap { location, reason }));
+        gap
     }
 
     /// The files that are checked through this rendering, and not by themselves.

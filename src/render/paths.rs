@@ -2,12 +2,15 @@
 
 use std::iter;
 
+use super::job::Job;
 use crate::kustomize::FILE_NAMES;
 use crate::source::ProjectFiles;
 pub(super) use crate::value::path::join;
 
 /// The most entries that one search visits. Links between directories can make a tree endless.
 const MAX_ENTRIES: usize = 200_000;
+/// The steps of visiting one entry.
+const ENTRY_STEPS: usize = 30;
 
 /// Resolves `path` from `root`, where `..` stops.
 pub(super) fn below(root: &str, path: &str) -> String {
@@ -59,18 +62,22 @@ pub(super) fn fixed_prefix(pattern: &str) -> &str {
 /// Visits everything below `root` in the order of Go's `filepath.Walk`.
 ///
 /// `visit` gets the path below `root` and whether it is a directory, and returns whether to enter it.
-pub(super) fn walk(
-    files: &dyn ProjectFiles,
-    root: &str,
-    mut visit: impl FnMut(&str, bool) -> bool,
-) {
+pub(super) fn walk(job: &Job<'_>, root: &str, mut visit: impl FnMut(&str, bool) -> bool) {
     let mut pending = vec![(String::new(), true)];
     for _ in 0..MAX_ENTRIES {
-        let Some((path, is_directory)) = pending.pop() else {
+        let next = pending
+            .pop()
+            .filter(|_| job.budget.spend(ENTRY_STEPS).is_ok());
+        let Some((path, is_directory)) = next else {
             return;
         };
         if (path.is_empty() || visit(&path, is_directory)) && is_directory {
-            let names = files.list(&below(root, &path)).into_iter().flatten().rev();
+            let names = job
+                .files
+                .list(&below(root, &path))
+                .into_iter()
+                .flatten()
+                .rev();
             pending.extend(names.map(|(name, is_directory)| (below(&path, &name), is_directory)));
         }
     }

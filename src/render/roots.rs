@@ -5,8 +5,12 @@ use std::sync::Arc;
 
 use rayon::prelude::*;
 
+use super::local_chart::charts_among;
+use super::shares::{self, Account, Identity, Reserve};
 use super::walk::Walk;
 use super::{Renderer, Repositories, Resource, Unit, paths};
+use crate::budget::Amount;
+use crate::helm::Chart;
 use crate::yaml::{Node, Tree};
 
 /// A file of the project.
@@ -32,7 +36,7 @@ pub enum Start {
 }
 
 /// A starting point, and everything that is deployed from it.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Root {
     /// Its kind.
     pub start: Start,
@@ -67,6 +71,55 @@ struct Seed {
     is_wanted: bool,
 }
 
+/// Whether the seeds deploy nothing in the project, whether others might deploy them, and how deep their directories are.
+type Wave = (bool, bool, usize);
+
+/// Groups the seeds, each with its share. Likely roots come first, so that what they deploy is not also rendered by itself.
+fn waves(
+    seeds: Vec<Seed>,
+    shares: Vec<Amount>,
+    repositories: &Repositories,
+) -> BTreeMap<Wave, Vec<(Seed, Amount)>> {
+    let mut deployers: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
+    let mut has_targets = vec![false; seeds.len()];
+    for (index, seed) in seeds.iter().enumerate() {
+        for resource in seed.resources.iter().filter(|one| one.deploys()) {
+            has_targets[index] |= &*resource.kind != "HelmRelease";
+            for target in repositories.targets(resource) {
+                deployers.entry(target).or_default().insert(index);
+            }
+        }
+    }
+    let (mut waves, mut of_deployed) = (BTreeMap::<_, Vec<_>>::new(), Amount::default());
+    for (index, (seed, share)) in seeds.into_iter().zip(shares).enumerate() {
+        let above = paths::ancestors(&seed.root.files[0]);
+        let is_deployed = above
+            .filter_map(|directory| deployers.get(directory))
+            .flatten()
+            .any(|other| *other != index);
+        let depth = if is_deployed && has_targets[index] {
+            seed.root.files[0].matches('/').count()
+        } else {
+            0
+        };
+        if is_deployed {
+            of_deployed = of_deployed + share;
+        }
+        waves
+            .entry((!has_targets[index], is_deployed, depth))
+            .or_default()
+            .push((seed, share));
+    }
+    // The first roots do the work of the seeds that they deploy.
+    if let Some(first) = waves.values_mut().next() {
+        let part = of_deployed / first.len();
+        first
+            .iter_mut()
+            .for_each(|(_, share)| *share = *share + part);
+    }
+    waves
+}
+
 impl Renderer<'_> {
     /// Renders everything that the files deploy. `candidates` are sorted by path.
     pub fn roots(&self, candidates: &[Candidate], mut repositories: Repositories) -> Vec<Root> {
@@ -75,48 +128,24 @@ impl Renderer<'_> {
             self.files,
         );
         let seeds = self.seeds(candidates);
-        let mut deployers: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
-        let mut has_targets = vec![false; seeds.len()];
-        for (index, seed) in seeds.iter().enumerate() {
-            for resource in seed.resources.iter().filter(|one| one.deploys()) {
-                has_targets[index] |= &*resource.kind != "HelmRelease";
-                for target in repositories.targets(resource) {
-                    deployers.entry(target).or_default().insert(index);
-                }
-            }
-        }
-        // Likely roots come first, so that what they deploy is not also rendered by itself.
-        let mut waves: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for (index, seed) in seeds.into_iter().enumerate() {
-            let above = paths::ancestors(&seed.root.files[0]);
-            let is_deployed = above
-                .filter_map(|directory| deployers.get(directory))
-                .flatten()
-                .any(|other| *other != index);
-            let depth = if is_deployed && has_targets[index] {
-                seed.root.files[0].matches('/').count()
-            } else {
-                0
-            };
-            waves
-                .entry((!has_targets[index], is_deployed, depth))
-                .or_default()
-                .push(seed);
-        }
+        let charts = charts_among(candidates);
+        let mut shares = self.shares(&seeds, &charts);
+        let charts: Vec<_> = charts
+            .into_iter()
+            .zip(shares.split_off(seeds.len()))
+            .collect();
+        let mut reserve = Reserve::new(self.files);
         let (mut roots, mut consumers) = (Vec::new(), BTreeMap::<Arc<str>, BTreeSet<usize>>::new());
-        for ((_, is_deployed, _), mut seeds) in waves {
-            seeds.retain_mut(|seed| {
+        for ((_, is_deployed, _), mut seeds) in waves(seeds, shares, &repositories) {
+            seeds.retain_mut(|(seed, _)| {
                 seed.root.files.retain(|file| !consumers.contains_key(file));
                 !seed.root.files.is_empty()
             });
-            let grow = |seed| {
-                self.grow(
-                    seed,
-                    candidates,
-                    Walk::new(self, &repositories, is_deployed),
-                )
+            let grow = |seed: &Seed, account: &Account| {
+                let walk = Walk::new(self, account, &repositories, is_deployed);
+                self.grow(seed, candidates, account, walk)
             };
-            for root in seeds.into_par_iter().map(grow).collect::<Vec<_>>() {
+            for root in reserve.render(&seeds, grow) {
                 for file in root.units.iter().flat_map(|unit| unit.rendering.consumed()) {
                     consumers
                         .entry(file.clone())
@@ -134,7 +163,7 @@ impl Renderer<'_> {
             .flat_map(|chart| &chart.installed)
             .map(String::as_str)
             .collect();
-        for root in self.chart_roots(candidates, &repositories, &deployed) {
+        for root in self.chart_roots(candidates, &charts, &repositories, &deployed, &mut reserve) {
             for file in root
                 .units
                 .iter()
@@ -167,26 +196,48 @@ impl Renderer<'_> {
             .collect()
     }
 
-    fn grow(&self, seed: Seed, candidates: &[Candidate], walk: Walk<'_>) -> Root {
-        let Seed {
-            mut root,
-            mut resources,
-            is_wanted,
-        } = seed;
+    /// The share of the budget for each seed, followed by that for each chart.
+    fn shares(&self, seeds: &[Seed], charts: &[Arc<str>]) -> Vec<Amount> {
+        let of_seeds = seeds.par_iter().map(|seed| {
+            let files = seed.root.listed.iter().chain(&seed.root.files);
+            let files: BTreeSet<_> = files.filter(|_| seed.is_wanted).collect();
+            files
+                .iter()
+                .filter_map(|file| self.files.read(file).ok())
+                .collect()
+        });
+        let of_charts = charts
+            .par_iter()
+            .map(|chart| Chart::written_files(self.files, chart));
+        shares::by_size(&of_seeds.chain(of_charts).collect::<Vec<_>>())
+    }
+
+    fn grow(
+        &self,
+        seed: &Seed,
+        candidates: &[Candidate],
+        account: &Account,
+        walk: Walk<'_>,
+    ) -> Root {
+        let mut root = seed.root.clone();
         let directory = root.directory();
         root.units = match root.start {
-            _ if !is_wanted => Vec::new(),
+            _ if !seed.is_wanted => Vec::new(),
             Start::Chart => Vec::new(),
             Start::Kustomization => {
-                let rendering = self.kustomization(directory);
+                let identity = Identity::of_file(&root.files[0]);
+                let (rendering, left) = account.pay(identity, account.share, |budget| {
+                    self.kustomization(directory, budget)
+                });
                 let resources = if Resource::may_be_in(&rendering.output.text) {
                     Resource::in_rendering(&rendering)
                 } else {
                     Vec::new()
                 };
-                walk.run(Some(rendering), resources)
+                walk.run(Some(rendering), resources, left)
             }
             Start::Manifests => {
+                let mut resources = seed.resources.clone();
                 resources.retain(|one| !one.deploys() || root.files.contains(&one.file));
                 if resources
                     .iter()
@@ -200,7 +251,7 @@ impl Renderer<'_> {
                             .flat_map(|file| Resource::in_file(&file.path, self.text(&file.path))),
                     );
                 }
-                walk.run(None, resources)
+                walk.run(None, resources, account.share)
             }
         };
         root

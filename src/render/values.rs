@@ -1,7 +1,7 @@
 //! Operations on values that Flux and Argo CD have in common.
 
+use super::job::Job;
 use crate::kustomize::{Builder, Entry, Options, Value};
-use crate::source::ProjectFiles;
 use crate::span::OriginId;
 use crate::yaml::Tree;
 
@@ -58,7 +58,8 @@ pub(super) fn metadata<'v>(object: &'v Value, field: &str, key: &str) -> &'v str
 }
 
 /// Parses computed text as YAML 1.1, and gives all of it one origin; `None` if it is invalid.
-pub(super) fn parse(files: &dyn ProjectFiles, text: &str, origin: OriginId) -> Option<Value> {
+pub(super) fn parse(job: &Job<'_>, text: &str, origin: OriginId) -> Option<Value> {
+    job.budget.spend(50 + text.len()).ok()?;
     let tree = Tree::from_yaml(text);
     if tree.documents().any(|document| document.error().is_some()) {
         return None;
@@ -66,7 +67,8 @@ pub(super) fn parse(files: &dyn ProjectFiles, text: &str, origin: OriginId) -> O
     let Some(root) = tree.documents().find_map(|document| document.root()) else {
         return Some(Value::plain("null", origin));
     };
-    let mut value = Builder::new(files, Options::default())
+    let mut value = Builder::new(job.files, Options::default())
+        .within(job.budget)
         .import_node(root, "")
         .ok()?;
     set_origin(&mut value, origin);

@@ -6,8 +6,9 @@ use std::sync::Arc;
 
 use rayon::prelude::*;
 
+use super::shares::{self, Account, Identity};
 use super::{Renderer, Rendering, Repositories, Resource, Resources, paths};
-use crate::span::Gap;
+use crate::budget::Amount;
 
 /// Limits for one starting point. An object can deploy copies of itself under ever new names.
 const MAX_DEPTH: usize = 12;
@@ -31,21 +32,32 @@ struct Pending {
     resource: Resource,
     parent: Option<usize>,
     depth: usize,
+    share: Amount,
+}
+
+/// The result of rendering a [`Pending`] object.
+struct Rendered {
+    rendering: Arc<Rendering>,
+    resources: Vec<Resource>,
+    /// The budget for what `resources` deploy.
+    left: Amount,
 }
 
 pub(super) struct Walk<'a> {
     renderer: &'a Renderer<'a>,
+    account: &'a Account,
     repositories: Cow<'a, Repositories>,
     cluster: Resources,
     units: Vec<Unit>,
     pending: Vec<Pending>,
-    /// The kind, name, file, cluster and namespace of each object that was found.
-    seen: BTreeSet<[Arc<str>; 5]>,
+    /// Each object that was found.
+    seen: BTreeSet<Identity>,
 }
 
 impl<'a> Walk<'a> {
     pub(super) fn new(
         renderer: &'a Renderer<'a>,
+        account: &'a Account,
         repositories: &'a Repositories,
         is_detached: bool,
     ) -> Self {
@@ -53,6 +65,7 @@ impl<'a> Walk<'a> {
         cluster.is_detached = is_detached;
         Self {
             renderer,
+            account,
             repositories: Cow::Borrowed(repositories),
             cluster,
             units: Vec::new(),
@@ -61,17 +74,18 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Renders all that `resources` deploy. They are the objects of `first`, or else those of plain files.
+    /// Renders all that `resources` deploy. They are the objects of `first`, or else those of plain files. They divide `budget`.
     pub(super) fn run(
         mut self,
         first: Option<Arc<Rendering>>,
         mut resources: Vec<Resource>,
+        budget: Amount,
     ) -> Vec<Unit> {
         for resource in &resources {
             self.register(resource);
         }
         let directory = first.as_ref().and_then(|first| first.directory.as_deref());
-        let consumed = self.bootstrap(&resources, directory);
+        let consumed = self.bootstrap(&resources, directory, budget);
         resources.retain(|resource| !consumed.contains(&resource.file));
         let first = first.filter(|first| {
             consumed.is_empty() || !first.inputs.iter().all(|file| consumed.contains(file))
@@ -83,7 +97,7 @@ impl<'a> Walk<'a> {
             parent: None,
             destination: None,
         }));
-        self.enqueue(resources, parent, 0);
+        self.enqueue(resources, parent, 0, budget);
         while let Some(rank) = self
             .pending
             .iter()
@@ -94,12 +108,9 @@ impl<'a> Walk<'a> {
                 .into_iter()
                 .partition(|next| self.rank(&next.resource) == rank);
             self.pending = waiting;
-            let rendered: Vec<_> = ready
-                .par_iter()
-                .map(|next| self.render(&next.resource))
-                .collect();
-            for (next, (rendering, resources)) in ready.into_iter().zip(rendered) {
-                self.add(next, rendering, resources);
+            let rendered: Vec<_> = ready.par_iter().map(|next| self.render(next)).collect();
+            for (next, rendered) in ready.into_iter().zip(rendered) {
+                self.add(next, rendered);
             }
         }
         self.units
@@ -107,36 +118,39 @@ impl<'a> Walk<'a> {
 
     /// Renders the objects that deploy their own file or kustomization, and returns the files that they cover.
     /// The cluster has the objects of those files as they are rendered, not as they are written.
-    fn bootstrap(&mut self, resources: &[Resource], directory: Option<&str>) -> BTreeSet<Arc<str>> {
+    fn bootstrap(
+        &mut self,
+        resources: &[Resource],
+        directory: Option<&str>,
+        budget: Amount,
+    ) -> BTreeSet<Arc<str>> {
+        let might_deploy_itself = |resource: &&Resource| {
+            let own = directory.unwrap_or(&resource.file);
+            let contains_own = |target: &String| paths::relative(target, own).is_some();
+            matches!(&*resource.kind, "Kustomization" | "Application")
+                && self.repositories.targets(resource).iter().any(contains_own)
+        };
+        let resources: Vec<_> = resources.iter().filter(might_deploy_itself).collect();
+        let shares = shares::by_file(budget, resources.iter().map(|one| &*one.file));
         let mut consumed = BTreeSet::new();
-        for resource in resources
-            .iter()
-            .filter(|one| matches!(&*one.kind, "Kustomization" | "Application"))
-        {
-            let targets = self.repositories.targets(resource);
-            if consumed.contains(&resource.file)
-                || !targets.iter().any(|target| {
-                    paths::relative(target, directory.unwrap_or(&resource.file)).is_some()
-                })
-            {
+        for (resource, share) in resources.into_iter().zip(shares) {
+            if consumed.contains(&resource.file) {
                 continue;
             }
-            let (rendering, mut found) = self.render(resource);
+            let mut owner = Pending {
+                resource: resource.clone(),
+                parent: None,
+                depth: 0,
+                share,
+            };
+            let mut rendered = self.render(&owner);
             let is_itself =
                 |other: &Resource| other.kind == resource.kind && other.name == resource.name;
-            if let Some(index) = found.iter().position(is_itself) {
-                consumed.extend(rendering.consumed().iter().cloned());
-                let resource = found.remove(index);
-                self.seen.insert(self.identity(&resource, None));
-                self.add(
-                    Pending {
-                        resource,
-                        parent: None,
-                        depth: 0,
-                    },
-                    rendering,
-                    found,
-                );
+            if let Some(index) = rendered.resources.iter().position(is_itself) {
+                consumed.extend(rendered.rendering.consumed().iter().cloned());
+                owner.resource = rendered.resources.remove(index);
+                self.seen.insert(self.identity(&owner.resource, None));
+                self.add(owner, rendered);
             }
         }
         consumed
@@ -152,28 +166,29 @@ impl<'a> Walk<'a> {
         )
     }
 
-    fn render(&self, resource: &Resource) -> (Arc<Rendering>, Vec<Resource>) {
-        let rendering = self
-            .renderer
-            .resource(resource, &self.cluster, &self.repositories);
-        let resources = Resource::in_rendering(&rendering);
-        (rendering, resources)
+    fn render(&self, next: &Pending) -> Rendered {
+        let identity = self.identity(&next.resource, next.parent);
+        let (rendering, left) = self.account.pay(identity, next.share, |budget| {
+            self.renderer
+                .resource(&next.resource, &self.cluster, &self.repositories, budget)
+        });
+        Rendered {
+            resources: Resource::in_rendering(&rendering),
+            rendering,
+            left,
+        }
     }
 
-    fn add(&mut self, owner: Pending, mut rendering: Arc<Rendering>, mut resources: Vec<Resource>) {
+    fn add(&mut self, owner: Pending, rendered: Rendered) {
+        let Rendered {
+            mut rendering,
+            mut resources,
+            left,
+        } = rendered;
         let children = resources.iter().filter(|one| one.deploys()).count();
         if children > 0 && (owner.depth >= MAX_DEPTH || self.seen.len() + children > MAX_UNITS) {
-            let mut cut = Rendering {
-                anchor: rendering.anchor,
-                ..Rendering::default()
-            };
-            let reason =
-                "not rendered: too many Flux or Argo CD objects deploy each other".to_owned();
-            cut.output.files.clone_from(&rendering.output.files);
-            cut.output
-                .gaps
-                .extend(cut.anchor.map(|location| Gap { location, reason }));
-            (rendering, resources) = (Arc::new(cut), Vec::new());
+            let reason = "not rendered: too many Flux or Argo CD objects deploy each other";
+            (rendering, resources) = (Arc::new(rendering.to_gap(reason)), Vec::new());
         }
         let destination = owner
             .resource
@@ -188,7 +203,7 @@ impl<'a> Walk<'a> {
         for resource in &resources {
             self.register(resource);
         }
-        self.enqueue(resources, Some(self.units.len() - 1), owner.depth + 1);
+        self.enqueue(resources, Some(self.units.len() - 1), owner.depth + 1, left);
     }
 
     fn register(&mut self, resource: &Resource) {
@@ -201,28 +216,42 @@ impl<'a> Walk<'a> {
         }
     }
 
-    fn enqueue(&mut self, resources: Vec<Resource>, parent: Option<usize>, depth: usize) {
-        for resource in resources.into_iter().filter(Resource::deploys) {
-            if self.seen.insert(self.identity(&resource, parent)) {
-                self.pending.push(Pending {
-                    resource,
-                    parent,
-                    depth,
-                });
+    fn enqueue(
+        &mut self,
+        mut resources: Vec<Resource>,
+        parent: Option<usize>,
+        depth: usize,
+        budget: Amount,
+    ) {
+        resources.retain(|resource| {
+            resource.deploys() && {
+                let identity = self.identity(resource, parent);
+                self.seen.insert(identity)
             }
-        }
+        });
+        let shares = shares::by_file(budget, resources.iter().map(|one| &*one.file));
+        let pending = |(resource, share)| Pending {
+            resource,
+            parent,
+            depth,
+            share,
+        };
+        self.pending
+            .extend(resources.into_iter().zip(shares).map(pending));
     }
 
-    fn identity(&self, resource: &Resource, parent: Option<usize>) -> [Arc<str>; 5] {
+    fn identity(&self, resource: &Resource, parent: Option<usize>) -> Identity {
         let cluster = self.destination(parent).unwrap_or_default();
-        [
-            &resource.kind,
-            &resource.name,
-            &resource.file,
-            &cluster,
-            &resource.namespace,
-        ]
-        .map(Arc::clone)
+        Identity {
+            file: resource.file.clone(),
+            object: [
+                &resource.kind,
+                &resource.name,
+                &cluster,
+                &resource.namespace,
+            ]
+            .map(Arc::clone),
+        }
     }
 
     fn destination(&self, unit: Option<usize>) -> Option<Arc<str>> {

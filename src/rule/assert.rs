@@ -9,8 +9,9 @@ use super::file::DeclaredFix;
 use super::plan::Plan;
 use super::scope::Scope;
 use super::{Anchor, Case, RuleError, RuleFile, Subject, When, message};
+use crate::budget::Budget;
 use crate::finding::Violation;
-use crate::json_schema::{Failure, FailureKind, Schema};
+use crate::json_schema::{self, Failure, FailureKind, Schema};
 use crate::value::pattern::Pattern;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node};
@@ -45,10 +46,15 @@ pub(super) enum BeyondPlan {
 
 impl BeyondPlan {
     /// Returns the places at which the target fails.
-    pub(super) fn failures<'t>(&self, subject: &Subject<'_, 't>) -> Vec<Failure<'t>> {
+    pub(super) fn failures<'t>(
+        &self,
+        subject: &Subject<'_, 't>,
+        budget: &Budget,
+    ) -> Vec<Failure<'t>> {
         match self {
+            Self::Schema(schema) if schema.charge(subject.node, budget).is_err() => Vec::new(),
             Self::Schema(schema) => schema.failures(subject.node),
-            Self::Condition(condition) if condition.fails(subject) => vec![Failure {
+            Self::Condition(condition) if condition.fails(subject, budget) => vec![Failure {
                 node: subject.node,
                 why: FailureKind::Value,
             }],
@@ -105,12 +111,13 @@ impl Assertions {
         assertion: &Assertion,
         subject: &Subject<'_, 't>,
         failure: &Failure<'t>,
+        budget: &Budget,
     ) -> Option<Violation> {
-        if !assertion.matches(subject) || is_unknown(failure) {
+        if !assertion.matches(subject, budget) || is_unknown(failure) {
             return None;
         }
         let variant = || {
-            let fits = |(_, scope): &&(usize, Scope)| scope.matches(subject);
+            let fits = |(_, scope): &&(usize, Scope)| scope.matches(subject, budget);
             self.variants.iter().find(fits).map(|(index, _)| *index)
         };
         let case = assertion.case.or_else(variant);
@@ -131,17 +138,19 @@ impl Assertion {
     /// Why the expression cannot be evaluated on the target.
     pub(super) fn evaluation_error(&self, subject: &Subject<'_, '_>) -> Option<String> {
         match &self.beyond_plan {
-            Some(BeyondPlan::Condition(condition)) if self.matches(subject) => {
+            Some(BeyondPlan::Condition(condition))
+                if self.matches(subject, &Budget::unlimited()) =>
+            {
                 condition.evaluation_error(subject)
             }
             _ => None,
         }
     }
 
-    fn matches(&self, subject: &Subject<'_, '_>) -> bool {
+    fn matches(&self, subject: &Subject<'_, '_>, budget: &Budget) -> bool {
         self.scope
             .as_ref()
-            .is_none_or(|scope| scope.matches(subject))
+            .is_none_or(|scope| scope.matches(subject, budget))
     }
 }
 
@@ -201,7 +210,7 @@ fn case_pointer(name: &str) -> String {
     format!("/cases/{}", name.replace('~', "~0").replace('/', "~1"))
 }
 
-/// Rejects invalid regular expressions in any schema of the file.
+/// Rejects invalid and oversized regular expressions in any schema of the file.
 pub(super) fn check_patterns(file: &RuleFile, assertions: &[Assertion]) -> Result<(), RuleError> {
     let place_of = |index: usize| case_pointer(&file.cases.0[index].0);
     for assertion in assertions {
@@ -229,14 +238,8 @@ fn check_patterns_of(place: &str, when: Option<&When>) -> Result<(), RuleError> 
 }
 
 fn validate_patterns(schema: &Value) -> Result<(), String> {
-    if let Some(Value::String(pattern)) = schema.get("pattern") {
-        Pattern::check(pattern)?;
-    }
-    match schema {
-        Value::Object(fields) => fields.values().try_for_each(validate_patterns),
-        Value::Array(items) => items.iter().try_for_each(validate_patterns),
-        _ => Ok(()),
-    }
+    json_schema::check_patterns(schema)?;
+    json_schema::patterns(schema).try_for_each(Pattern::check)
 }
 
 /// Whether the failing value is substituted before Kubernetes sees it.

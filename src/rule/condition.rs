@@ -3,11 +3,9 @@
 use serde_json::Value;
 
 use super::{RuleFile, Subject};
-use crate::cel::{Bindings, Budget, CompileError, Expression, Scope, Truth, Type};
+use crate::budget::{Amount, Budget};
+use crate::cel::{Bindings, CompileError, Expression, Scope, Truth, Type};
 use crate::schema::{NEWEST, variables};
-
-/// The evaluation budget for one target.
-const STEPS: u64 = 20_000;
 
 /// A boolean expression and the parameters that it can use.
 #[derive(Debug)]
@@ -41,19 +39,22 @@ impl Condition {
     }
 
     /// Whether it is false for the target. Missing fields and unknown values never fail.
-    pub(super) fn fails(&self, subject: &Subject<'_, '_>) -> bool {
-        self.evaluate(subject) == Truth::False
+    pub(super) fn fails(&self, subject: &Subject<'_, '_>, budget: &Budget) -> bool {
+        self.evaluate(subject, budget) == Truth::False
     }
 
     /// Why it cannot be evaluated on the target, such as a missing field.
     pub(super) fn evaluation_error(&self, subject: &Subject<'_, '_>) -> Option<String> {
-        match self.evaluate(subject) {
+        match self.evaluate(
+            subject,
+            &Budget::new(Amount::for_input(subject.node.span().len())),
+        ) {
             Truth::Error(describe_error) => Some(describe_error),
             _ => None,
         }
     }
 
-    fn evaluate(&self, subject: &Subject<'_, '_>) -> Truth {
+    fn evaluate(&self, subject: &Subject<'_, '_>, budget: &Budget) -> Truth {
         let known = variables();
         let as_written = known.named("dyn");
         let mut bindings = Bindings::new(&known.shapes);
@@ -71,8 +72,7 @@ impl Condition {
         for (name, value) in &self.params {
             bindings.json(name, value, as_written);
         }
-        let mut budget = Budget::of_steps(STEPS);
-        self.expression.evaluate(&bindings, &mut budget)
+        self.expression.evaluate(&bindings, budget)
     }
 }
 

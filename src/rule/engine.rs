@@ -9,7 +9,9 @@ use super::collector::{RuleViolation, ViolationCollector, ViolationFilter};
 use super::diagnostic::Sink;
 use super::plan::{Plan, Run};
 use super::scope::Scope;
+use super::shares::{Shares, VIOLATION_STEPS};
 use super::{Check, CompiledRule, Logic, Rule, SetContext, Subject, Target, for_each_subject};
+use crate::budget::Budget;
 use crate::json_schema::Failure;
 use crate::manifest::{Object, ObjectSet};
 use crate::yaml::KeySet;
@@ -39,8 +41,8 @@ struct TargetRules<'r> {
     plan: Plan,
     /// The owner of each schema in the plan.
     schemas: Vec<RuleAssertion<'r>>,
-    /// The assertions that the plan cannot express.
-    beyond_plan: Vec<RuleAssertion<'r>>,
+    /// The assertions that the plan cannot express, and those from the input, each with a plan of its own.
+    separate: Vec<(RuleAssertion<'r>, Plan)>,
     coded: Vec<(usize, &'r Scope, Check)>,
 }
 
@@ -93,7 +95,11 @@ impl<'r> Engine<'r> {
     #[must_use]
     pub fn check(&self, set: &ObjectSet<'_>, filter: &ViolationFilter<'_>) -> Vec<RuleViolation> {
         let mut collector = ViolationCollector::new(self.rules, filter);
-        let mut run = Run::default();
+        let from_input = self
+            .wanted
+            .iter()
+            .filter(|&&rule| self.rules[rule].is_from_input);
+        let mut state = (Run::default(), Shares::new(set, from_input.count()));
         let samples = one_of_each_kind(set);
         let mut kinds: FxHashMap<_, Batches<'_, '_, 'r>> = FxHashMap::default();
         for_each_subject(set, |subject| {
@@ -106,12 +112,12 @@ impl<'r> Engine<'r> {
             let slot = subject.target() as usize;
             kind.subjects[slot].push(*subject);
             if kind.subjects[slot].len() == BATCH_SIZE {
-                self.check_batch(kind, slot, &samples, &mut run, &mut collector);
+                self.check_batch(kind, slot, &samples, &mut state, &mut collector);
             }
         });
         for kind in kinds.values_mut() {
             for slot in 0..kind.subjects.len() {
-                self.check_batch(kind, slot, &samples, &mut run, &mut collector);
+                self.check_batch(kind, slot, &samples, &mut state, &mut collector);
             }
         }
         self.check_set(set, &samples, &mut collector);
@@ -172,7 +178,7 @@ impl<'r> Engine<'r> {
         kind: &mut Batches<'_, 't, 'r>,
         slot: usize,
         samples: &[&Object],
-        run: &mut Run<'t>,
+        (run, shares): &mut (Run<'_, 't>, Shares),
         collector: &mut ViolationCollector<'_>,
     ) {
         let subjects = &mut kind.subjects[slot];
@@ -180,7 +186,8 @@ impl<'r> Engine<'r> {
             return;
         };
         let rules = kind.rules.by_target[slot].get_or_init(|| self.prepare(first));
-        check_declared(rules, subjects, run, collector);
+        check_planned(rules, subjects, run, collector);
+        check_separate(rules, subjects, shares, collector);
         check_coded(rules, &self.disabled_cases, subjects, samples, collector);
         subjects.clear();
     }
@@ -189,7 +196,7 @@ impl<'r> Engine<'r> {
     fn prepare(&self, subject: &Subject<'_, '_>) -> TargetRules<'r> {
         let object = subject.object.map(|(_, object)| object);
         let mut schemas = Vec::new();
-        let mut beyond_plan = Vec::new();
+        let mut separate = Vec::new();
         let mut coded = Vec::new();
         for &index in &self.wanted {
             let rule = &self.rules[index];
@@ -205,17 +212,19 @@ impl<'r> Engine<'r> {
                 Logic::Declared(assertions) => {
                     let all = assertions.all.iter();
                     for assertion in all.filter(|assertion| assertion.matches_kind(subject)) {
-                        let list = if assertion.beyond_plan.is_some() {
-                            &mut beyond_plan
-                        } else {
-                            &mut schemas
-                        };
-                        list.push(RuleAssertion {
+                        let declared = RuleAssertion {
                             rule: index,
                             scope,
                             assertions,
                             assertion,
-                        });
+                        };
+                        if assertion.beyond_plan.is_some() || rule.is_from_input {
+                            let plan = Plan::new([(0, &assertion.schema)]);
+                            separate
+                                .push((declared, plan.unwrap_or_else(|_| Plan::without_checks())));
+                        } else {
+                            schemas.push(declared);
+                        }
                     }
                 }
             }
@@ -228,37 +237,60 @@ impl<'r> Engine<'r> {
         TargetRules {
             plan,
             schemas,
-            beyond_plan,
+            separate,
             coded,
         }
     }
 }
 
-/// Evaluates schemas and expressions.
-fn check_declared<'t>(
+/// Evaluates the schemas that share a plan.
+fn check_planned<'t>(
     rules: &TargetRules<'_>,
     subjects: &[Subject<'_, 't>],
-    run: &mut Run<'t>,
+    run: &mut Run<'_, 't>,
     collector: &mut ViolationCollector<'_>,
 ) {
+    let budget = Budget::unlimited();
     for subject in subjects {
         run.evaluate(&rules.plan, subject.node, subject.inherited());
         for (schema, failure) in run.failures.drain(..) {
             let declared = &rules.schemas[schema as usize];
-            if declared.scope.matches_target(subject) {
-                add_failure(declared, subject, &failure, collector);
+            if declared.scope.matches_target(subject, &budget) {
+                add_failure(declared, subject, &failure, &budget, collector);
             }
         }
     }
-    for declared in &rules.beyond_plan {
-        let Some(matcher) = &declared.assertion.beyond_plan else {
-            continue;
-        };
-        let meant = |subject: &&Subject<'_, 't>| declared.scope.matches_target(subject);
-        for subject in subjects.iter().filter(meant) {
-            for failure in matcher.failures(subject) {
-                add_failure(declared, subject, &failure, collector);
-            }
+}
+
+/// Evaluates the other schemas and the expressions, each within the budget of its rule.
+fn check_separate(
+    rules: &TargetRules<'_>,
+    subjects: &[Subject<'_, '_>],
+    shares: &mut Shares,
+    collector: &mut ViolationCollector<'_>,
+) {
+    for (declared, plan) in &rules.separate {
+        let rule = (declared.rule, &collector.rules[declared.rule]);
+        for subject in subjects {
+            shares.check(rule, subject, |budget| {
+                if budget.spend(10).is_err() || !declared.scope.matches_target(subject, budget) {
+                    return;
+                }
+                let failures = match &declared.assertion.beyond_plan {
+                    Some(matcher) => matcher.failures(subject, budget),
+                    None => {
+                        let mut run = Run::within(budget);
+                        run.evaluate(plan, subject.node, subject.inherited());
+                        run.failures
+                            .into_iter()
+                            .map(|(_, failure)| failure)
+                            .collect()
+                    }
+                };
+                for failure in failures.iter().take_while(|_| !budget.is_exhausted()) {
+                    add_failure(declared, subject, failure, budget, collector);
+                }
+            });
         }
     }
 }
@@ -267,6 +299,7 @@ fn add_failure<'t>(
     declared: &RuleAssertion<'_>,
     subject: &Subject<'_, 't>,
     failure: &Failure<'t>,
+    budget: &Budget,
     collector: &mut ViolationCollector<'_>,
 ) {
     let RuleAssertion {
@@ -276,7 +309,15 @@ fn add_failure<'t>(
         ..
     } = declared;
     let file = &collector.rules[*rule].file;
-    if let Some(violation) = assertions.violation(file, assertion, subject, failure) {
+    if let Some(violation) = assertions.violation(file, assertion, subject, failure, budget)
+        && budget
+            .spend(
+                VIOLATION_STEPS
+                    + violation.message.len()
+                    + violation.help.as_ref().map_or(0, String::len),
+            )
+            .is_ok()
+    {
         collector.add(*rule, violation, Some(subject));
     }
 }
@@ -289,13 +330,13 @@ fn check_coded(
     samples: &[&Object],
     collector: &mut ViolationCollector<'_>,
 ) {
-    let mut sink = Sink::default();
+    let (mut sink, budget) = (Sink::default(), Budget::unlimited());
     for (index, scope, check) in &rules.coded {
         let rule = &collector.rules[*index];
         let params = rule.params();
         for subject in subjects {
             let keys = subject.node.keys_of_text();
-            if rule.needs.might_be_met(keys, samples) && scope.matches_target(subject) {
+            if rule.needs.might_be_met(keys, samples) && scope.matches_target(subject, &budget) {
                 check.call(
                     SetContext {
                         set: subject.set,

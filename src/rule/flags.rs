@@ -3,7 +3,7 @@
 use super::file::{Flag, FlagValue};
 use super::{Anchor, Diagnostic, RuleError, SetContext, Site};
 use crate::manifest::{Component, Form, Setting};
-use crate::value::pattern::Pattern;
+use crate::value::pattern::{self, Pattern};
 
 impl<'s> SetContext<'s, '_> {
     /// Reports a violation at a setting or an anchor of a component.
@@ -81,7 +81,10 @@ pub(super) fn validate(flags: &[Flag]) -> Result<(), RuleError> {
         match (&flag.forbid, &flag.require) {
             (Some(_), Some(_)) => return Err(fault("use `forbid` or `require`, not both".into())),
             (Some(FlagValue::Pattern(text)), _) | (_, Some(FlagValue::Pattern(text))) => {
-                Pattern::check(text).map_err(fault)?
+                Pattern::check(text).map_err(fault)?;
+                if !pattern::are_affordable([&**text], text.len()) {
+                    return Err(fault("the pattern takes too much memory".into()));
+                }
             }
             _ => {}
         }

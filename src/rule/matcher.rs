@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use super::plan::{Plan, Run};
+use crate::budget::Budget;
 use crate::json_schema::Schema;
 use crate::yaml::Node;
 
@@ -22,11 +23,11 @@ impl SchemaMatcher {
         }
     }
 
-    /// Whether the node satisfies it.
-    pub(super) fn matches(&self, node: Node<'_>) -> bool {
+    /// Whether the node satisfies it. It is false if the budget runs out.
+    pub(super) fn matches(&self, node: Node<'_>, budget: &Budget) -> bool {
         match self {
-            Self::Plan(plan) => Run::default().matches(plan, node),
-            Self::Schema(schema) => schema.matches(node),
+            Self::Plan(plan) => Run::within(budget).matches(plan, node) && !budget.is_exhausted(),
+            Self::Schema(schema) => schema.charge(node, budget).is_ok() && schema.matches(node),
         }
     }
 }

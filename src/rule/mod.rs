@@ -25,6 +25,7 @@ mod plan;
 mod predicate;
 mod read;
 mod scope;
+mod shares;
 mod subject;
 
 use std::sync::{Arc, OnceLock};
@@ -49,6 +50,7 @@ pub use place::{
 pub use read::{At, RuleError};
 pub use subject::{Subject, for_each_subject};
 
+use crate::budget::Budget;
 use crate::finding::{Severity, Violation};
 use assert::{Assertions, BeyondPlan};
 use kinds::Kinds;
@@ -64,6 +66,8 @@ pub struct Rule {
     pub group: Arc<str>,
     /// Its file. Built-in rules omit documentation and examples here.
     pub file: RuleFile,
+    /// Whether its file or its parameters come from the input. Its work is then counted.
+    is_from_input: bool,
     kinds: Kinds,
     needs: Needs,
     check: Option<Check>,
@@ -95,7 +99,10 @@ impl Rule {
         file: RuleFile,
         check: Option<Check>,
     ) -> Result<Self, RuleError> {
-        let rule = Self::lazy(id, group, file, check)?;
+        let rule = Self {
+            is_from_input: true,
+            ..Self::lazy(id, group, file, check)?
+        };
         rule.compiled()?;
         flags::validate(&rule.file.flags)?;
         assert::check_patterns(&rule.file, rule.assertions())?;
@@ -115,6 +122,7 @@ impl Rule {
         Ok(Self {
             id: id.into(),
             group: group.into(),
+            is_from_input: false,
             kinds: Kinds::new(&file.kinds).map_err(|why| RuleError::at("/kinds", why))?,
             needs: Needs::new(&file.needs).map_err(|why| RuleError::at("/needs", why))?,
             check,
@@ -177,7 +185,8 @@ impl Rule {
     #[must_use]
     pub fn evaluation_error(&self, subject: &Subject<'_, '_>) -> Option<String> {
         let compiled = self.compiled().ok()?;
-        let applies = self.file.target == Some(subject.target()) && compiled.scope.matches(subject);
+        let applies = self.file.target == Some(subject.target())
+            && compiled.scope.matches(subject, &Budget::unlimited());
         let mut assertions = self.assertions().iter().filter(|_| applies);
         assertions.find_map(|assertion| assertion.evaluation_error(subject))
     }

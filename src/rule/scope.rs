@@ -3,6 +3,7 @@
 use super::kinds::Kinds;
 use super::matcher::SchemaMatcher;
 use super::{Case, Predicate, RuleError, RuleFile, Subject, When, Workloads, predicate};
+use crate::budget::Budget;
 use crate::manifest::{Cluster, Object, Role};
 use crate::value::version::Bounds;
 
@@ -92,12 +93,13 @@ impl Scope {
     }
 
     /// Whether all conditions are true. A pod schema is false outside a workload.
-    pub(super) fn matches(&self, subject: &Subject<'_, '_>) -> bool {
-        self.kinds.hold(subject.object.map(|(_, object)| object)) && self.matches_target(subject)
+    pub(super) fn matches(&self, subject: &Subject<'_, '_>, budget: &Budget) -> bool {
+        self.kinds.hold(subject.object.map(|(_, object)| object))
+            && self.matches_target(subject, budget)
     }
 
     /// Like [`Self::matches`], if the kind is already known to match.
-    pub(super) fn matches_target(&self, subject: &Subject<'_, '_>) -> bool {
+    pub(super) fn matches_target(&self, subject: &Subject<'_, '_>, budget: &Budget) -> bool {
         self.matches_version(&subject.set.cluster)
             && self.matches_role(subject)
             && (self.workloads.is_none()
@@ -112,7 +114,7 @@ impl Scope {
                 .facts
                 .iter()
                 .all(|&fact| predicate::matches(fact, subject))
-            && self.matches_schemas(subject)
+            && self.matches_schemas(subject, budget)
     }
 
     fn matches_role(&self, subject: &Subject<'_, '_>) -> bool {
@@ -122,7 +124,7 @@ impl Scope {
                 .is_some_and(|container| self.only.contains(&container.role))
     }
 
-    fn matches_schemas(&self, subject: &Subject<'_, '_>) -> bool {
+    fn matches_schemas(&self, subject: &Subject<'_, '_>, budget: &Budget) -> bool {
         if self.this.is_none() && self.pod.is_none() && self.object.is_none() {
             return true;
         }
@@ -134,7 +136,7 @@ impl Scope {
             (&self.object, object),
         ];
         nodes.into_iter().all(|(schema, node)| match schema {
-            Some(schema) => node.is_some_and(|node| schema.matches(node)),
+            Some(schema) => node.is_some_and(|node| schema.matches(node, budget)),
             None => true,
         })
     }

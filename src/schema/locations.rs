@@ -278,6 +278,9 @@ impl Locations {
 /// Validates an object against a JSON Schema. Placeholders are always valid.
 #[must_use]
 pub fn json_schema_faults<'t>(schema: &Schema, root: Node<'t>) -> Vec<Fault<'t>> {
+    if schema.charge(root, &super::walk::budget_for(root)).is_err() {
+        return vec![Fault::over_budget(root)];
+    }
     let failures = schema.failures_with_messages(root).into_iter();
     let faults = failures.filter_map(|(failure, message)| {
         let node = failure.node;

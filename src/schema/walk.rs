@@ -7,6 +7,7 @@ use rustc_hash::FxHashSet;
 use super::misplaced::{accepts, belongs_under};
 use super::plain::{self, ComplexSchemas, holds_schemas};
 use super::{Correction, Definition, Field, NEWEST, Type, scalar, served};
+use crate::budget::{Amount, Budget};
 use crate::value::near;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node, Style};
@@ -46,13 +47,33 @@ pub enum Problem {
     Blank(Type),
     /// A CEL rule of the CRD could not be evaluated.
     NotEvaluated,
+    /// Validation ran out of its budget, so other faults might be missing.
+    OverBudget,
+}
+
+impl<'t> Fault<'t> {
+    pub(super) const fn over_budget(node: Node<'t>) -> Self {
+        Self {
+            node,
+            problem: Problem::OverBudget,
+            correction: None,
+        }
+    }
+}
+
+/// The budget for validating an object against a schema from the input.
+pub(super) fn budget_for(root: Node<'_>) -> Budget {
+    Budget::new(Amount::for_input(500 + root.span().len()) / 10)
 }
 
 impl Problem {
     /// Whether the server refuses the object for it.
     #[must_use]
     pub fn is_refused(&self) -> bool {
-        !matches!(self, Self::Dropped(_) | Self::Blank(_) | Self::NotEvaluated)
+        !matches!(
+            self,
+            Self::Dropped(_) | Self::Blank(_) | Self::NotEvaluated | Self::OverBudget
+        )
     }
 }
 

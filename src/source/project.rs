@@ -30,6 +30,8 @@ pub struct Project {
     reads_ignored: bool,
     ignored: Mutex<IgnoredFiles>,
     contents: Cache<Result<Arc<[u8]>, ReadError>>,
+    /// The contents by resolved path, so that all links to a file share them.
+    targets: Mutex<HashMap<PathBuf, Arc<[u8]>>>,
     listings: Cache<Option<Vec<(String, bool)>>>,
     excluded: Cache<bool>,
     /// Directories on disk, with links resolved.
@@ -271,6 +273,15 @@ impl Project {
         }
     }
 
+    fn read_once(&self, files: &Files, target: PathBuf) -> Result<Arc<[u8]>, ReadError> {
+        let targets = || self.targets.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(bytes) = targets().get(&target) {
+            return Ok(bytes.clone());
+        }
+        let bytes = files.read_bytes(&target)?.into();
+        Ok(targets().entry(target).or_insert(bytes).clone())
+    }
+
     /// Whether a commit borrows this path from the disk, so that both sides of a change have the same downloads.
     fn is_borrowed(&self, path: &str) -> bool {
         let is_archive = || {
@@ -329,11 +340,16 @@ impl ProjectFiles for Project {
     }
 
     fn read(&self, path: &str) -> Result<Arc<[u8]>, ReadError> {
-        let read = |files: &Files| Ok(files.read_bytes(&self.resolve(files, path)?)?.into());
+        let read = |files: &Files| self.read_once(files, self.resolve(files, path)?);
         self.contents.get(path, || match read(&self.files) {
             Err(_) if self.is_borrowed(path) => read(&Files::default()),
             result => result,
         })
+    }
+
+    fn bytes_read(&self) -> usize {
+        let targets = self.targets.lock().unwrap_or_else(PoisonError::into_inner);
+        targets.values().map(|bytes| bytes.len()).sum()
     }
 
     fn list(&self, path: &str) -> Option<Vec<(String, bool)>> {

@@ -24,6 +24,11 @@ pub trait ProjectFiles: Sync {
     /// The names in a directory, sorted, each with whether it is a directory; `None` if `path` is not a directory.
     fn list(&self, path: &str) -> Option<Vec<(String, bool)>>;
 
+    /// The total size of the files that were read so far. A file counts once, however many links lead to it.
+    fn bytes_read(&self) -> usize {
+        0
+    }
+
     /// Whether a file is missing and Git ignores it, so that it is probably created before a build.
     fn is_created_locally(&self, _path: &str) -> bool {
         false

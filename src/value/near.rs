@@ -1,13 +1,12 @@
 //! Finds "did you mean" suggestions for misspelled words.
 
+/// The longest name in Kubernetes. Comparing two words takes the product of their lengths, in time and in memory.
+const MAX_LENGTH: usize = 253;
+
 /// Returns the closest word, if at most a third of the letters differ.
 #[must_use]
 pub fn nearest<'w>(word: &str, words: impl IntoIterator<Item = &'w str>) -> Option<&'w str> {
-    let distances = words
-        .into_iter()
-        .map(|other| (strsim::damerau_levenshtein(word, other), other));
-    let (distance, near) = distances.min()?;
-    (distance <= word.chars().count().div_ceil(3)).then_some(near)
+    within(word, words, word.chars().count().div_ceil(3))
 }
 
 /// Returns the closest word within an edit distance of `letters`.
@@ -17,6 +16,9 @@ pub fn within<'w>(
     words: impl IntoIterator<Item = &'w str>,
     letters: usize,
 ) -> Option<&'w str> {
+    if word.len() > MAX_LENGTH {
+        return words.into_iter().find(|other| *other == word);
+    }
     // Kubernetes names are ASCII, so byte length equals character count.
     let alike = words
         .into_iter()

@@ -98,7 +98,7 @@ fn sizes<'v>(
         },
     };
     if let Err(fail) = evaluation.budget.spend_bytes(size) {
-        return Some(Err(fail));
+        return Some(Err(fail.into()));
     }
     Some(Ok(Value::size(size)))
 }

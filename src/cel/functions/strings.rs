@@ -1,12 +1,13 @@
 //! Functions of strings: the standard ones, the strings extension of `cel-go`, and Kubernetes' regex library.
 
-use crate::cel::state::Budget;
+use crate::budget::BYTES_PER_STEP;
+use crate::budget::Budget;
 use crate::cel::value::{EvalError, Outcome, Value, error};
 use crate::value::pattern::Pattern;
 
 /// Evaluates a call, or returns `None` for other functions.
 pub(super) fn call<'v>(
-    budget: &mut Budget,
+    budget: &Budget,
     function: &str,
     arguments: &[Value<'v>],
     pattern: Option<&Pattern>,
@@ -15,7 +16,7 @@ pub(super) fn call<'v>(
         return None;
     };
     if let Err(fail) = budget.spend_bytes(text.len()) {
-        return Some(Err(fail));
+        return Some(Err(fail.into()));
     }
     Some(match (function, rest) {
         ("contains", [Value::Text(part)]) => Ok(Value::Bool(text.contains(&**part))),
@@ -130,7 +131,7 @@ fn last_index_of<'v>(text: &str, part: &str, to: Option<i64>) -> Outcome<'v> {
     Ok(found.map_or(Value::Int(-1), |(at, _)| Value::size(at)))
 }
 
-fn replace<'v>(budget: &mut Budget, text: &str, from: &str, to: &str, most: i64) -> Outcome<'v> {
+fn replace<'v>(budget: &Budget, text: &str, from: &str, to: &str, most: i64) -> Outcome<'v> {
     let count = match usize::try_from(most) {
         Ok(most) => most,
         Err(_) => usize::MAX,
@@ -145,7 +146,7 @@ fn replace<'v>(budget: &mut Budget, text: &str, from: &str, to: &str, most: i64)
     Ok(Value::text(&text.replacen(from, to, count)))
 }
 
-fn split<'v>(budget: &mut Budget, text: &str, by: &str, most: i64) -> Outcome<'v> {
+fn split<'v>(budget: &Budget, text: &str, by: &str, most: i64) -> Outcome<'v> {
     budget.spend(text.len() / 4)?;
     if most == 0 {
         return Ok(Value::list(Vec::new()));
@@ -171,7 +172,7 @@ fn split<'v>(budget: &mut Budget, text: &str, by: &str, most: i64) -> Outcome<'v
 }
 
 fn by_pattern<'v>(
-    budget: &mut Budget,
+    budget: &Budget,
     function: &str,
     text: &str,
     by: &str,
@@ -199,7 +200,11 @@ fn by_pattern<'v>(
             None => return Some(Err(EvalError::Unknown)),
         },
     };
-    if budget.spend_bytes(text.len() * 4).is_err() {
+    // The text of the expression pays for a pattern of ordinary size.
+    let size = pattern.size();
+    let compiling = (size.compiling().bytes / BYTES_PER_STEP).saturating_sub(4000 + 500 * by.len());
+    let searching = text.len() / 4 + size.searching(text.len()) / 8;
+    if budget.spend(compiling.saturating_add(searching)).is_err() {
         return Some(Err(EvalError::Unknown));
     }
     // Each search can read the rest of the text, so finding all matches is quadratic at worst.

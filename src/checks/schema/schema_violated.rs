@@ -40,7 +40,8 @@ pub(crate) fn check(context: &ObjectContext) {
             Problem::Unknown(_)
             | Problem::Dropped(_)
             | Problem::Blank(_)
-            | Problem::NotEvaluated => {
+            | Problem::NotEvaluated
+            | Problem::OverBudget => {
                 continue;
             }
         };

@@ -3,7 +3,8 @@
 use serde_json::json;
 
 use super::admission_match::{AdmissionIndex, AdmittedObject, selects};
-use crate::cel::{Bindings, Budget, Expression, Truth};
+use crate::budget::Budget;
+use crate::cel::{Bindings, Expression, Truth};
 use crate::manifest::{Object, ObjectSet};
 use crate::rule::{Diagnostic, SetContext};
 use crate::schema::variables;
@@ -17,7 +18,7 @@ const MAX_PARAMS: usize = 16;
 const MAX_CHOSEN: usize = 256;
 
 /// Maximum evaluation steps per policy and object.
-const STEPS: u64 = 20_000;
+const STEPS: usize = 20_000;
 
 pub(crate) fn check(context: &SetContext) {
     let all: Vec<_> = of_kind(context, "ValidatingAdmissionPolicyBinding").collect();
@@ -189,22 +190,22 @@ impl<'t> Policy<'t> {
         let request = request(created);
         let mut bindings = Bindings::new(&known.shapes);
         bind(&mut bindings, created, &request, params);
-        let mut budget = Budget::of_steps(STEPS);
+        let budget = Budget::of_steps(STEPS);
         for condition in &self.conditions {
-            match condition.evaluate(&bindings, &mut budget) {
+            match condition.evaluate(&bindings, &budget) {
                 Truth::True => {}
                 Truth::False | Truth::Error(_) | Truth::Unknown => return None,
             }
         }
         for (name, expression) in &self.variables {
-            bindings.expression(name, expression, &mut budget);
+            bindings.expression(name, expression, &budget);
         }
         self.validations.iter().find_map(|validation| {
-            let said = match validation.expression.evaluate(&bindings, &mut budget) {
+            let said = match validation.expression.evaluate(&bindings, &budget) {
                 Truth::True | Truth::Unknown => return None,
                 Truth::Error(_) if self.ignores_failures => return None,
                 Truth::Error(why) => why,
-                Truth::False => validation.words(&bindings, &mut budget),
+                Truth::False => validation.words(&bindings, &budget),
             };
             Some((validation.written, said))
         })
@@ -212,7 +213,7 @@ impl<'t> Policy<'t> {
 }
 
 impl Validation<'_> {
-    fn words(&self, bindings: &Bindings, budget: &mut Budget) -> String {
+    fn words(&self, bindings: &Bindings, budget: &Budget) -> String {
         let expression = self.message_expression.as_ref();
         let evaluated = expression.and_then(|expression| expression.text(bindings, budget));
         let evaluated = evaluated.filter(|text| !text.trim().is_empty() && !text.contains('\n'));

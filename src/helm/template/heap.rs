@@ -11,23 +11,33 @@ pub(super) use bumpalo::collections::Vec as HeapVec;
 use super::text::{Source, Text, TextBuilder};
 use super::value::{Data, Entry, List, ListKind, Map, MapKind, Str, Value};
 use super::variation::Variation;
+use crate::budget::{BYTES_PER_STEP, Budget, OverBudget};
 
-/// A step is one operand, one visited value or [`BYTES_PER_STEP`] bytes.
+/// Upper limits for one rendering, however large its budget is.
 const MAX_STEPS: usize = 20_000_000;
-const BYTES_PER_STEP: usize = 16;
 const MAX_BYTES: usize = 256 << 20;
 /// Upper limit for the nesting of values.
 pub(super) const MAX_DEPTH: usize = 200;
 
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(crate) struct Heap {
     bump: Bump,
     /// The greatest variation of the values that the current operand has read.
     pub(super) variation: Cell<Variation>,
     steps: Cell<usize>,
+    max_steps: usize,
 }
 
 impl Heap {
+    /// Creates a heap that is exhausted no later than `budget`. Call [`Self::charge`] at the end.
+    pub(crate) fn within(budget: &Budget) -> Self {
+        Self {
+            bump: Bump::new(),
+            steps: Cell::new(0),
+            max_steps: budget.left().steps.min(MAX_STEPS),
+        }
+    }
+
     /// Counts work. Returns whether the rendering is still within its limits.
     pub(crate) fn spend(&self, steps: usize) -> bool {
         self.steps.set(self.steps.get().saturating_add(steps));
@@ -60,16 +70,17 @@ impl Heap {
             }
     }
 
-    pub(crate) fn steps(&self) -> usize {
-        if self.is_exhausted() {
+    /// Charges the work so far to the budget that the heap was created with.
+    pub(crate) fn charge(&self, budget: &Budget) -> Result<(), OverBudget> {
+        budget.spend(if self.is_exhausted() {
             MAX_STEPS
         } else {
             self.steps.get()
-        }
+        })
     }
 
     pub(crate) fn is_exhausted(&self) -> bool {
-        self.steps.get() > MAX_STEPS || self.bump.allocated_bytes() > MAX_BYTES
+        self.steps.get() > self.max_steps || self.bump.allocated_bytes() > MAX_BYTES
     }
 
     pub(crate) fn alloc_str(&self, text: &str) -> &str {

@@ -63,6 +63,19 @@ impl Written {
             .unwrap_or_else(|| Ok(Self::default()))
     }
 
+    /// The bytes of memory that it takes.
+    pub(crate) fn size(&self) -> usize {
+        let of_entry =
+            |entry: &WrittenEntry| size_of::<WrittenEntry>() + entry.key.len() + entry.value.size();
+        size_of::<Self>()
+            + match &self.content {
+                Content::Str(text, _) => text.len(),
+                Content::List(items) => items.iter().map(Self::size).sum(),
+                Content::Map(entries) => entries.iter().map(of_entry).sum(),
+                _ => 0,
+            }
+    }
+
     pub(crate) fn entries(&self) -> &[WrittenEntry] {
         match &self.content {
             Content::Map(entries) => entries,

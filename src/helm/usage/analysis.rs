@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::reads::{ANY, GLOBAL, KeyId, ROOT, Reads};
+use crate::budget::Budget;
 use crate::helm::Chart;
 use crate::helm::chart::Package;
 use crate::helm::files::File;
@@ -20,11 +21,19 @@ const MAX_CALL_DEPTH: usize = 30;
 /// Upper limit for the alternatives of one expression.
 const MAX_TERMS: usize = 64;
 
-pub(super) fn analyze(chart: &Chart) -> Reads {
+/// A step of the analysis takes as long as this many steps of a rendering.
+const STEP_COST: usize = 2;
+
+pub(super) fn analyze(chart: &Chart, budget: &Budget) -> Reads {
+    // A small budget brings the limit closer.
+    let start = MAX_STEPS.saturating_sub(budget.left().steps / STEP_COST);
     let mut analysis = Analysis {
         chart,
         reads: Reads::new(),
-        state: State::default(),
+        state: State {
+            steps: start,
+            ..State::default()
+        },
     };
     let mut charts = Vec::new();
     analysis.add_chart(&chart.root, ROOT, &mut charts);
@@ -53,7 +62,9 @@ pub(super) fn analyze(chart: &Chart) -> Reads {
             .map(Into::into)
             .collect();
     }
-    reads[ROOT].is_whole |= state.steps > MAX_STEPS || state.steps == 0 || chart.is_library();
+    reads[ROOT].is_whole |= state.steps > MAX_STEPS || state.steps == start || chart.is_library();
+    // The caller looks at the budget.
+    let _ = budget.spend(STEP_COST * (state.steps.min(MAX_STEPS + 1) - start));
     reads
 }
 

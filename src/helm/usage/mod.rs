@@ -5,6 +5,7 @@ mod reads;
 
 use super::template::{Content, Written, WrittenEntry};
 use super::{Chart, FileSpan, ValuesLayer};
+use crate::budget::Budget;
 use crate::value::near;
 use reads::{ANY, KeyId, ROOT};
 
@@ -163,8 +164,13 @@ impl Chart {
     }
 
     fn reads(&self) -> &Reads {
+        self.reads_within(&Budget::unlimited())
+    }
+
+    /// The first call analyzes the templates, and charges its budget.
+    pub(super) fn reads_within(&self, budget: &Budget) -> &Reads {
         self.reads
-            .get_or_init(|| super::render::with_large_stack(|| analysis::analyze(self)))
+            .get_or_init(|| super::render::with_large_stack(|| analysis::analyze(self, budget)))
     }
 }
 

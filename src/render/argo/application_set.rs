@@ -37,6 +37,7 @@ pub(in crate::render) fn application_set(
         let Some(mut template) = spec.get("template").cloned() else {
             break;
         };
+        job.spend_on(&template)?;
         for own in generator
             .entries()
             .iter()
@@ -96,7 +97,7 @@ fn application(
     }
     if let Some(patch) = spec.get("templatePatch") {
         let parsed = values::parse(
-            job.files,
+            job,
             engine.render(job, patch, parameters)?.text(),
             patch.origin,
         );
@@ -157,13 +158,16 @@ impl Engine {
         template: &Value,
         parameters: &Value,
     ) -> Result<Value> {
+        job.spend_on(template)?;
+        job.spend_on(parameters)?;
         let data = to_json(parameters);
         let mut rendered = template.clone();
         values::replace_strings(&mut rendered, "{{", &mut |string| {
             let text = match self.is_go {
-                true => helm::expand(string.text(), &data, self.is_strict),
+                true => helm::expand(string.text(), &data, self.is_strict, job.budget),
                 false => Ok(replace_names(string.text(), parameters)),
             };
+            job.budget.spend(text.as_ref().map_or(0, String::len) / 2)?;
             match text {
                 Ok(text) => Ok(Value::string(
                     text,

@@ -14,6 +14,9 @@ pub(super) const UNKNOWN_CLUSTERS: &str = "only Argo CD knows all clusters of th
 /// The most elements of one generator. Nested matrices multiply.
 const MAX_ELEMENTS: usize = 4096;
 
+/// The steps of compiling a short path pattern.
+const PATTERN_STEPS: usize = 2000;
+
 /// Returns one mapping of parameters for each Application.
 pub(super) fn generate(
     job: &mut Job<'_>,
@@ -63,8 +66,10 @@ pub(super) fn generate(
             element.set("values", engine.render(job, extra, &shape(element))?);
         }
         *element = shape(element);
+        job.spend_on(element)?;
     }
     if let Some(selector) = generator.get("selector") {
+        elements.iter().try_for_each(|_| job.spend_on(selector))?;
         elements.retain(|element| selects(selector, &flatten(element)));
     }
     Ok(elements)
@@ -97,7 +102,7 @@ fn list(job: &Job<'_>, engine: Engine, options: &Value) -> Result<Vec<Value>> {
         ));
     }
     if let Some(text) = options.non_empty("elementsYaml") {
-        let parsed = values::parse(job.files, text.text(), text.origin);
+        let parsed = values::parse(job, text.text(), text.origin);
         elements.extend_from_slice(
             parsed
                 .ok_or_else(|| {
@@ -160,6 +165,13 @@ fn matching_paths<'v>(
     wants_directories: bool,
 ) -> BTreeMap<String, &'v Value> {
     let compile = |pattern: &str| match wants_directories {
+        _ if job
+            .budget
+            .spend(PATTERN_STEPS + 100 * pattern.len())
+            .is_err() =>
+        {
+            PathPattern::new("")
+        }
         true => PathPattern::new(&pattern.replace("**", "*")),
         false if job.settings.new_git_file_globbing => PathPattern::new(pattern),
         false => PathPattern::across_directories(pattern.trim_start_matches("./")),
@@ -179,20 +191,16 @@ fn matching_paths<'v>(
             paths::fixed_prefix(paths::split(pattern.text()).0),
             compile(pattern.text()),
         );
-        paths::walk(
-            job.files,
-            &paths::below(root, start),
-            |path, is_directory| {
-                let is_hidden = wants_directories && paths::split(path).1.starts_with('.');
-                let path = paths::below(start, path);
-                let is_too_deep = wants_directories
-                    && path.split('/').count() >= pattern.text().split('/').count();
-                if is_directory == wants_directories && !is_hidden && matcher.matches(&path) {
-                    found.insert(path, pattern);
-                }
-                !is_hidden && !is_too_deep
-            },
-        );
+        paths::walk(job, &paths::below(root, start), |path, is_directory| {
+            let is_hidden = wants_directories && paths::split(path).1.starts_with('.');
+            let path = paths::below(start, path);
+            let is_too_deep =
+                wants_directories && path.split('/').count() >= pattern.text().split('/').count();
+            if is_directory == wants_directories && !is_hidden && matcher.matches(&path) {
+                found.insert(path, pattern);
+            }
+            !is_hidden && !is_too_deep
+        });
     }
     for entry in entries.iter().filter(|entry| entry.flag("exclude")) {
         let matcher = compile(entry.text_of("path"));
@@ -326,6 +334,7 @@ fn matrix(job: &mut Job<'_>, engine: Engine, options: &Value, depth: usize) -> R
                     "rename one, or set `pathParamPrefix`",
                 ));
             }
+            job.spend_on(&outer)?;
             values::merge(&mut element, &outer);
             if let Some(extra) = &extra {
                 element.set("values", engine.render(job, extra, &element)?);

@@ -244,7 +244,7 @@ impl Files<'_> {
 fn matching(job: &Job<'_>, pattern: &str) -> Vec<String> {
     let (directory, matcher) = (paths::fixed_prefix(pattern), PathPattern::new(pattern));
     let mut found = Vec::new();
-    paths::walk(job.files, directory, |path, is_directory| {
+    paths::walk(job, directory, |path, is_directory| {
         found.extend(
             Some(paths::below(directory, path))
                 .filter(|path| !is_directory && matcher.matches(path)),

@@ -188,7 +188,7 @@ fn read_directory(job: &mut Job<'_>, options: &Value, directory: &str) -> Result
             .map(|pattern| PathPattern::across_directories(pattern.text()))
     });
     let mut files = Vec::new();
-    paths::walk(job.files, directory, |path, is_directory| {
+    paths::walk(job, directory, |path, is_directory| {
         let is_manifest = !is_directory
             && [".yaml", ".yml", ".json", ".jsonnet"]
                 .iter()

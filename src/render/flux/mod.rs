@@ -84,7 +84,7 @@ fn checkout<'a>(job: &Job<'a>, spec: &Value) -> Result<&'a Checkout> {
 /// The kustomization that Flux writes for a directory without one.
 fn generate(job: &Job<'_>, directory: &str, at: &Value) -> Value {
     let mut kustomization = Value::map(at.origin);
-    paths::walk(job.files, directory, |path, is_directory| {
+    paths::walk(job, directory, |path, is_directory| {
         let is_resource = match is_directory {
             true => paths::kustomization_in(job.files, &paths::below(directory, path)).is_some(),
             false => path.ends_with(".yaml") || path.ends_with(".yml"),

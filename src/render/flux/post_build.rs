@@ -11,6 +11,9 @@ use crate::value::{near, placeholder};
 /// The most bytes that substitution produces for one Kustomization.
 const MAX_OUTPUT: usize = 64 << 20;
 
+/// Upper limit for the undefined variables that are compared with all defined ones.
+const MAX_SUGGESTIONS: usize = 100;
+
 const ESCAPE: &str = "write `$${` to keep the text, or annotate the object with `kustomize.toolkit.fluxcd.io/substitute: disabled`";
 
 #[derive(Default)]
@@ -120,23 +123,28 @@ impl Variables {
         owner: &str,
         is_secret: bool,
     ) -> Result<String> {
-        let mut expansion =
-            envsubst::expand(string.text(), &|name| self.get(name)).map_err(|rest| {
-                let expression = rest
-                    .split_inclusive(['}', '\n'])
-                    .next()
-                    .filter(|text| text.len() < 40 && !is_secret);
-                let expression = expression.unwrap_or("${").trim_end();
-                let mut stop = job.error(
-                    string,
-                    format!("{owner} cannot substitute `{expression}`"),
-                    ESCAPE,
-                );
-                if let Stop::Error(error) = &mut stop {
-                    error.location = job.find_in(string.origin, expression);
-                }
-                stop
-            })?;
+        let budget = job.budget;
+        // Removing a prefix tries every length.
+        let get = |name: &str| match self.get(name) {
+            Variable::Set(value) if budget.spend(4 * value.len()).is_err() => Variable::Unknown,
+            variable => variable,
+        };
+        let mut expansion = envsubst::expand(string.text(), &get).map_err(|rest| {
+            let expression = rest
+                .split_inclusive(['}', '\n'])
+                .next()
+                .filter(|text| text.len() < 40 && !is_secret);
+            let expression = expression.unwrap_or("${").trim_end();
+            let mut stop = job.error(
+                string,
+                format!("{owner} cannot substitute `{expression}`"),
+                ESCAPE,
+            );
+            if let Stop::Error(error) = &mut stop {
+                error.location = job.find_in(string.origin, expression);
+            }
+            stop
+        })?;
         expansion.unset.sort_unstable();
         expansion.unset.dedup();
         for name in expansion.unset.into_iter().take(16) {
@@ -146,7 +154,9 @@ impl Variables {
             }
             let mut warning = job.diagnostic("flux-variable-undefined", string.origin, message);
             warning.location = job.find_in(string.origin, &format!("${{{name}}}"));
-            warning.help = near::nearest(name, self.values.keys().map(String::as_str))
+            let has_room = job.rendering.warnings.len() < MAX_SUGGESTIONS;
+            let names = self.values.keys().take_while(|_| has_room);
+            warning.help = near::nearest(name, names.map(String::as_str))
                 .map(|near| format!("did you mean `{near}`?"));
             job.rendering.warnings.push(warning);
         }
@@ -159,7 +169,7 @@ fn reparse(job: &mut Job<'_>, old: &Value, text: String, owner: &str) -> Result<
     if text == old.text() || !kustomize::is_plain(old.text()) {
         return Ok(Value::string(text, old.origin));
     }
-    let parsed = values::parse(job.files, &format!("key: {text}"), old.origin)
+    let parsed = values::parse(job, &format!("key: {text}"), old.origin)
         .and_then(|mut parsed| parsed.remove("key"));
     // A variable that only the cluster has can be the missing quote.
     if parsed.is_none() && text.contains("${") && !job.settings.is_exact {

@@ -3,12 +3,15 @@
 use std::borrow::Cow;
 
 use super::{Bound, Check, Literal, Op, Plan, SchemaId, SlotId, TARGET, Types};
+use crate::budget::Budget;
 use crate::json_schema::{Failure, FailureKind};
 use crate::yaml::{Kind, Node, Scalar};
 
 /// Buffers that are reused for each target.
 #[derive(Debug, Default)]
-pub(in crate::rule) struct Run<'t> {
+pub(in crate::rule) struct Run<'b, 't> {
+    /// If it runs out, the results are meaningless.
+    budget: Option<&'b Budget>,
     /// The values of the slots, as a stack of the plans being evaluated.
     values: Vec<Option<Place<'t>>>,
     /// The pod's security context, which the next target inherits.
@@ -47,7 +50,21 @@ impl<'t> Place<'t> {
     }
 }
 
-impl<'t> Run<'t> {
+impl<'b, 't> Run<'b, 't> {
+    /// Creates a run that counts its work.
+    pub(in crate::rule) fn within(budget: &'b Budget) -> Self {
+        Self {
+            budget: Some(budget),
+            ..Self::default()
+        }
+    }
+
+    /// Whether the budget allows these steps.
+    fn spend(&self, steps: impl FnOnce() -> usize) -> bool {
+        self.budget
+            .is_none_or(|budget| budget.spend(steps()).is_ok())
+    }
+
     /// Checks a target, which can inherit a pod's security context, and records the failures.
     pub(in crate::rule) fn evaluate(
         &mut self,
@@ -69,6 +86,9 @@ impl<'t> Run<'t> {
     }
 
     fn evaluate_place(&mut self, plan: &Plan, target: Place<'t>) {
+        if !self.spend(|| plan.slots.len()) {
+            return;
+        }
         let base = self.load(plan, target);
         for (index, slot) in plan.slots.iter().enumerate() {
             let Some(place) = self.values[base + index] else {
@@ -129,7 +149,7 @@ impl<'t> Run<'t> {
     /// The recursion is bounded by the depth of the schemas, not of the document.
     fn walk(&mut self, plan: &Plan, slot: SlotId, base: usize, node: Node<'t>) {
         let children = &plan.slots[slot as usize].children;
-        if children.is_empty() || node.kind() != Kind::Mapping {
+        if children.is_empty() || node.kind() != Kind::Mapping || !self.spend(|| node.len()) {
             return;
         }
         for entry in node.entries() {
@@ -142,6 +162,9 @@ impl<'t> Run<'t> {
     }
 
     fn report(&mut self, check: &Check, base: usize, place: Place<'t>) {
+        if !self.spend(|| steps(&check.op, place)) {
+            return;
+        }
         match &check.op {
             Op::If(condition, then, otherwise) => {
                 let branch = if self.all(condition, base) {
@@ -204,6 +227,9 @@ impl<'t> Run<'t> {
 
     /// Whether a target satisfies a plan. Records no failures.
     fn fits(&mut self, plan: &Plan, target: Place<'t>) -> bool {
+        if !self.spend(|| plan.slots.len()) {
+            return false;
+        }
         let base = self.load(plan, target);
         let fits = plan.slots.iter().enumerate().all(|(index, slot)| {
             let Some(place) = self.values[base + index] else {
@@ -242,6 +268,7 @@ impl<'t> Run<'t> {
     fn test(&mut self, op: &Op, base: usize, place: Place<'t>) -> bool {
         let node = place.node;
         match op {
+            _ if !self.spend(|| steps(op, place)) => false,
             Op::Required(required) if place.is_stand_in => required
                 .iter()
                 .all(|(slot, _)| self.values[base + *slot as usize].is_some()),
@@ -286,6 +313,28 @@ impl<'t> Run<'t> {
                 others(node, known).all(|node| self.fits(plan, Place::of(node)))
             }
         }
+    }
+}
+
+/// The work of one keyword, without that of the schemas in it.
+fn steps(op: &Op, place: Place<'_>) -> usize {
+    let node = place.node;
+    let length = if node.kind() == Kind::Scalar {
+        node.raw().len()
+    } else {
+        0
+    };
+    let scanning = 1 + length / 16;
+    match op {
+        Op::Pattern(pattern) => pattern.size().searching(length),
+        Op::OneOf(literals) => literals.len() * scanning,
+        // Each missing field is a failure.
+        Op::Required(required) => 10 * required.len(),
+        Op::Others(known, _) => (1 + known.len() / 8) * node.len(),
+        Op::Not(checks) | Op::If(checks, ..) => 1 + checks.len(),
+        Op::Any(groups) => groups.iter().map(Vec::len).sum(),
+        Op::Properties(_) | Op::Items(_) => node.len(),
+        _ => scanning,
     }
 }
 

@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 
 use crate::schema::plain::ComplexSchema;
-use crate::value::pattern::Pattern;
+use crate::value::pattern::{self, Pattern};
 use crate::yaml::{Kind, Node, Scalar, Syntax, Tree};
 
 use super::format::Format;
@@ -27,6 +27,8 @@ pub(super) struct Schemas {
     pub(super) root: Id,
     /// Whether `status` is a subresource.
     pub(super) has_status: bool,
+    /// Whether the CRD is large enough to pay for compiling its patterns.
+    pub(super) is_affordable: bool,
     /// `None` if there are no CEL rules.
     pub(super) rules: Option<Rules>,
 }
@@ -133,7 +135,11 @@ impl Schemas {
     pub(super) fn lowered(root: Node<'_>, has_status: bool) -> Option<Self> {
         let all = table(root)?.into_iter().map(|(schema, _)| schema);
         let all: Vec<_> = all.collect();
+        let patterns = all
+            .iter()
+            .filter_map(|schema| schema.checks.pattern.as_ref());
         Some(Self {
+            is_affordable: pattern::are_affordable(patterns.map(Pattern::text), root.span().len()),
             rules: Rules::of(&all),
             all: Table::Crd(all),
             root: 0,
@@ -146,6 +152,7 @@ impl Schemas {
             all: Table::BuiltIn(operator),
             root,
             has_status,
+            is_affordable: true,
             rules: None,
         }
     }

@@ -6,13 +6,14 @@ use rustc_hash::FxHashSet;
 
 use super::lower::{Additional, Id, Schema, Schemas};
 use super::shapes;
-use crate::cel::{Bindings, Budget, Expression, Scope, ShapeId, Shapes, Truth, Type};
+use crate::budget::Budget;
+use crate::cel::{Bindings, Expression, Scope, ShapeId, Shapes, Truth, Type};
 use crate::schema::walk::{Fault, Problem};
 use crate::yaml::{Kind, Node};
 
 /// The step budget per object, plus a budget per node.
-const STEPS: u64 = 20_000;
-const STEPS_PER_NODE: u64 = 500;
+const STEPS: usize = 20_000;
+const STEPS_PER_NODE: usize = 500;
 
 /// The number of characters shown of a rule without a message.
 const SHOWN: usize = 200;
@@ -120,11 +121,14 @@ pub(super) fn faults<'t>(root: Node<'t>, schemas: &Schemas, rules: &Rules) -> Ve
         }
         pending.get_mut(start..).unwrap_or_default().reverse();
     }
+    if walk.budget.is_exhausted() {
+        walk.faults.push(Fault::over_budget(root));
+    }
     walk.faults
 }
 
 /// How many nodes the object has, aliases counted once.
-fn size(root: Node<'_>) -> u64 {
+fn size(root: Node<'_>) -> usize {
     let (mut count, mut pending) = (0, vec![root]);
     while let Some(node) = pending.pop() {
         count += 1;
@@ -164,6 +168,9 @@ impl<'s, 't: 's> Walk<'s, 't> {
             .iter()
             .chain(also.flat_map(|schema| &schema.rules))
         {
+            if self.budget.spend(1).is_err() {
+                return;
+            }
             match rule.program(self.rules, id) {
                 Some(program) => self.rule(node, id, rule, program),
                 None => self.not_evaluated(node),
@@ -178,13 +185,13 @@ impl<'s, 't: 's> Walk<'s, 't> {
         let mut bindings = Bindings::new(&self.rules.shapes);
         bindings.node("self", node, id);
         bindings.nothing("oldSelf");
-        let (place, message) = match program.rule.evaluate(&bindings, &mut self.budget) {
+        let (place, message) = match program.rule.evaluate(&bindings, &self.budget) {
             Truth::True => return,
             Truth::Unknown => return self.not_evaluated(node),
             Truth::Error(why) => (node, format!("{why}, in the rule: {}", rule.short())),
             Truth::False => (
                 rule.place(node),
-                rule.message(program, &bindings, &mut self.budget),
+                rule.message(program, &bindings, &self.budget),
             ),
         };
         self.faults.push(Fault {
@@ -216,7 +223,7 @@ impl Rule {
         &self,
         program: &Program,
         bindings: &Bindings<'_>,
-        budget: &mut Budget,
+        budget: &Budget,
     ) -> String {
         let own = program
             .message

@@ -6,12 +6,13 @@ use rustc_hash::FxHashMap;
 
 use super::lower::{Additional, Id, ListType, Schema, Schemas};
 use super::rules::{Rule, Rules};
-use crate::cel::{Bindings, Budget, Truth};
+use crate::budget::Budget;
+use crate::cel::{Bindings, Truth};
 use crate::schema::update::{Reason, Refusal, Stored};
 use crate::yaml::Node;
 
 /// Limits for one object.
-const MAX_STEPS: u64 = 2_000_000;
+const MAX_STEPS: usize = 2_000_000;
 const MAX_FIELDS: usize = 100_000;
 
 /// A field on both sides. A side that is `None` has the default of the schema.
@@ -30,7 +31,7 @@ pub(super) fn refusals<'t>(
     schemas: &Schemas,
     rules: &Rules,
 ) -> Vec<Refusal<'t>> {
-    let (mut budget, mut refusals) = (Budget::of_steps(MAX_STEPS), Vec::<Refusal<'t>>::new());
+    let (budget, mut refusals) = (Budget::of_steps(MAX_STEPS), Vec::<Refusal<'t>>::new());
     let mut fields = vec![Field {
         old: Some(old),
         new: Some(new),
@@ -49,7 +50,7 @@ pub(super) fn refusals<'t>(
         for message in schema
             .rules
             .iter()
-            .filter_map(|rule| failure(rule, field, schema, rules, &mut budget))
+            .filter_map(|rule| failure(rule, field, schema, rules, &budget))
         {
             let node = field.changed_node(&message);
             if refusals.iter().all(|other| other.node.id() != node.id()) {
@@ -79,7 +80,7 @@ fn failure(
     field: Field<'_>,
     schema: &Schema,
     rules: &Rules,
-    budget: &mut Budget,
+    budget: &Budget,
 ) -> Option<String> {
     let program = rule
         .rule

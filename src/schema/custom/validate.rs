@@ -9,9 +9,10 @@ use super::rules;
 use super::value::{
     describe_choice, near_match, one_of, wrong_count, wrong_number, wrong_text, wrong_type,
 };
+use crate::budget::Budget;
 use crate::schema::Correction;
 use crate::schema::scalar::unquoted;
-use crate::schema::walk::{Fault, Problem, metadata_faults};
+use crate::schema::walk::{Fault, Problem, budget_for, metadata_faults};
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node, Scalar, Syntax, Tree};
 
@@ -20,12 +21,17 @@ const MAX_DEPTH: u8 = 8;
 
 /// Every fault of the object, in the order of the walk.
 pub(super) fn faults<'t>(root: Node<'t>, schemas: &Schemas, minor: u8) -> Vec<Fault<'t>> {
-    let mut validator = Validator::new(schemas, minor, 0);
+    let budget = budget_for(root);
+    let mut validator = Validator::new(schemas, &budget, minor, 0);
     validator.all(Place {
         node: root,
         schema: schemas.root,
         part: Mode::Root,
     });
+    if budget.is_exhausted() {
+        // An alternative of `anyOf` that was cut short would look valid.
+        return vec![Fault::over_budget(root)];
+    }
     let is_as_wanted = |fault: &Fault<'_>| {
         matches!(fault.problem, Problem::Unknown(_)) || !fault.problem.is_refused()
     };
@@ -46,23 +52,28 @@ pub(in crate::schema) fn fault_of_default<'t>(
     minor: u8,
 ) -> Option<(Node<'t>, Cow<'static, str>)> {
     let schemas = Schemas::lowered(schema, false)?;
+    let budget = budget_for(schema);
     let mut validator = Validator {
         fills_in: false,
-        ..Validator::new(&schemas, minor, 0)
+        ..Validator::new(&schemas, &budget, minor, 0)
     };
     validator.all(Place {
         node: default,
         schema: 0,
         part: Mode::Structure,
     });
-    let fault = validator.faults.into_iter().next()?;
+    let fault = validator
+        .faults
+        .into_iter()
+        .next()
+        .filter(|_| !budget.is_exhausted())?;
     let words = match fault.problem {
         Problem::Unreadable(words)
         | Problem::Dropped(words)
         | Problem::NotInEnum { message: words, .. } => words,
         Problem::Unquoted(what) => format!("must be a string, not {what}").into(),
         Problem::Missing(field) => format!("needs the field `{field}`").into(),
-        Problem::Unknown(_) | Problem::Blank(_) | Problem::NotEvaluated => {
+        Problem::Unknown(_) | Problem::Blank(_) | Problem::NotEvaluated | Problem::OverBudget => {
             "must not have unknown fields".into()
         }
     };
@@ -107,6 +118,7 @@ enum Mode {
 
 struct Validator<'s, 't> {
     schemas: &'s Schemas,
+    budget: &'s Budget,
     minor: u8,
     depth: u8,
     /// Whether absent fields get their defaults first. They do not when a default itself is validated.
@@ -118,9 +130,10 @@ struct Validator<'s, 't> {
 }
 
 impl<'s, 't> Validator<'s, 't> {
-    fn new(schemas: &'s Schemas, minor: u8, depth: u8) -> Self {
+    fn new(schemas: &'s Schemas, budget: &'s Budget, minor: u8, depth: u8) -> Self {
         Self {
             schemas,
+            budget,
             minor,
             depth,
             fills_in: true,
@@ -142,6 +155,9 @@ impl<'s, 't> Validator<'s, 't> {
             return;
         };
         let node = place.node;
+        if self.budget.spend(self.steps(node, schema)).is_err() {
+            return;
+        }
         if node.kind() == Kind::Scalar && placeholder::is_unknown(&node.text()) {
             return;
         }
@@ -175,6 +191,22 @@ impl<'s, 't> Validator<'s, 't> {
             self.refuse(node, one_of(allowed));
         }
         self.junctors(place, &schema.checks);
+    }
+
+    /// The work of checking a node, without its children.
+    fn steps(&self, node: Node<'t>, schema: &Schema) -> usize {
+        let checks = &schema.checks;
+        let length = if node.kind() == Kind::Scalar {
+            node.raw().len()
+        } else {
+            0
+        };
+        let searching = match &checks.pattern {
+            Some(pattern) if self.schemas.is_affordable => pattern.size().searching(length),
+            Some(_) => usize::MAX,
+            None => 0,
+        };
+        searching.saturating_add(10 + length / 8 + 4 * (checks.words.len() + checks.required.len()))
     }
 
     fn object(&mut self, place: Place<'t>, schema: &'s Schema) {
@@ -471,7 +503,7 @@ impl<'s, 't> Validator<'s, 't> {
         }
         let mut validator = Validator {
             fills_in: self.fills_in,
-            ..Validator::new(self.schemas, self.minor, self.depth + 1)
+            ..Validator::new(self.schemas, self.budget, self.minor, self.depth + 1)
         };
         validator.all(Place { node, schema, part });
         validator.faults.is_empty()

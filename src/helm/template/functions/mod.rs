@@ -23,7 +23,7 @@ use super::{
     Data, Entry, Heap, ListKind, Map, MapKind, Role, Source, Text, TextBuilder, Value, format,
     json, text,
 };
-use crate::value::pattern::Regex;
+use crate::value::pattern::{Regex, Size};
 
 pub(super) use methods::method;
 pub(super) use time::{duration_text, rfc3339, time_text};
@@ -153,7 +153,7 @@ pub(crate) struct Effects {
     pub lacks_api: Cell<bool>,
     /// The seed of the next random placeholder. Reset it for each file, so that one file's placeholders do not depend on another's.
     pub seed: Cell<u64>,
-    regexes: RefCell<FxHashMap<String, Result<Rc<Regex>, String>>>,
+    regexes: RefCell<FxHashMap<String, (Size, Result<Rc<Regex>, String>)>>,
 }
 
 /// The arguments of a call. Their number and types match the function's parameters.

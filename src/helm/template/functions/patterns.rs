@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use super::methods::version_object;
 use super::{Call, Function, ListKind, Outcome, function};
-use crate::value::pattern::{self, Regex};
+use crate::budget::BYTES_PER_STEP;
+use crate::value::pattern::{self, Regex, Size};
 use crate::value::{Constraint, SemVer};
 
 pub(super) const ALL: &[Function] = &[
@@ -72,21 +73,19 @@ pub(super) fn version(text: &str) -> Result<SemVer, String> {
 /// The first argument as a regular expression, for searching the second.
 fn compiled(c: &Call<'_, '_>) -> Result<Rc<Regex>, String> {
     let (text, mut known) = (c.str(0), c.effects.regexes.borrow_mut());
-    let compiling = if known.contains_key(text) {
-        0
-    } else {
-        20_000 + 50 * text.len()
-    };
-    if !c
-        .heap
-        .spend(compiling + c.str(1).len().saturating_mul(text.len()) / 64)
-    {
-        return Err(String::new());
+    let spend = |steps| c.heap.spend(steps).then_some(()).ok_or_else(String::new);
+    if !known.contains_key(text) {
+        spend(50 * text.len())?;
+        let size = Size::of(text);
+        spend(size.compiling().steps + size.compiling().bytes / BYTES_PER_STEP)?;
+        known.insert(
+            text.to_owned(),
+            (size, pattern::compile_go(text).map(Rc::new)),
+        );
     }
-    known
-        .entry(text.to_owned())
-        .or_insert_with(|| pattern::compile_go(text).map(Rc::new))
-        .clone()
+    let (size, regex) = &known[text];
+    spend(size.capturing(c.str(1).len()))?;
+    regex.clone()
 }
 
 /// In the worst case, each search reads the rest of the text.
