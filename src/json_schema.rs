@@ -158,6 +158,9 @@ fn check_references(schema: &Value) -> Result<(), String> {
                 .to_owned(),
         );
     }
+    if !cost::is_compilable(schema) {
+        return Err("its references are nested too deeply".to_owned());
+    }
     Ok(())
 }
 

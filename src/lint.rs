@@ -22,6 +22,7 @@ mod mask;
 mod merge;
 mod object_index;
 mod pipeline;
+mod oversized;
 mod purpose;
 mod rendered;
 mod report_builder;

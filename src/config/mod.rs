@@ -21,6 +21,7 @@ mod selection;
 mod setting;
 mod severities;
 mod values;
+mod word_index;
 
 pub use baseline::{Baseline, counterparts};
 pub use cluster::DeclaredCluster;

@@ -1,5 +1,6 @@
 //! `overrides`: severities, parameters and suppressions for some files and objects.
 
+use std::borrow::Cow;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -8,6 +9,7 @@ use serde_json::{Value, json};
 use super::read::{Key, Keyed, Noun, Read, Reader, key, mark};
 use super::setting::Setting;
 use super::values::{Glob, Paths, Table, Word};
+use super::word_index::Condition;
 use crate::manifest::Object;
 use crate::source::Globs;
 use crate::span::Span;
@@ -86,10 +88,56 @@ impl Override {
             })
     }
 
+    /// The words in `paths`; `None` if it has no paths.
+    pub(super) fn path_words(&self) -> Option<Condition<'_>> {
+        let globs = self.paths.0.iter().map(|glob| {
+            // The text in brackets is optional, and a backslash depends on the system.
+            let start = glob
+                .as_ref()
+                .split(['[', '{', '\\'])
+                .next()
+                .unwrap_or_default();
+            start
+                .split(['*', '?', '/'])
+                .filter(|word| !matches!(*word, "" | "."))
+                .collect()
+        });
+        (!self.paths.0.is_empty()).then(|| globs.collect())
+    }
+
+    /// The words in the conditions on [`texts_of`] an object, and in `container`.
+    pub(super) fn object_words(&self) -> Vec<Condition<'_>> {
+        fn words(pattern: &Arc<str>) -> Vec<&str> {
+            pattern.split('*').filter(|word| !word.is_empty()).collect()
+        }
+        let names = [&self.name, &self.namespace, &self.container, &self.kind];
+        let names = names.into_iter().filter(|patterns| !patterns.0.is_empty());
+        let labels = self
+            .labels
+            .0
+            .iter()
+            .map(|(_, pattern)| vec![words(&pattern.0)]);
+        names
+            .map(|patterns| patterns.0.iter().map(words).collect())
+            .chain(labels)
+            .collect()
+    }
+
     /// Compiles the globs.
     pub(super) fn finish(&mut self, matcher: impl FnOnce(&[Glob]) -> Globs) {
         self.files = matcher(&self.paths.0);
     }
+}
+
+/// The kind, name, namespace and label values of an object.
+pub(super) fn texts_of<'o>(object: &'o Object<'_>) -> impl Iterator<Item = Cow<'o, str>> {
+    let names = [&*object.kind, &*object.name]
+        .into_iter()
+        .chain(object.namespace.as_deref());
+    let labels = object.root.entries_at("/metadata/labels");
+    names
+        .map(Cow::Borrowed)
+        .chain(labels.map(|label| Cow::Owned(label.text().into_owned())))
 }
 
 /// The condition keys. An override needs at least one.

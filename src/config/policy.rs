@@ -1,5 +1,6 @@
 //! A configuration with its selectors resolved to rules.
 
+use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -8,11 +9,12 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::file::Configuration;
 use super::names::{Names, Part, UnknownWord, part};
 use super::options::Options;
-use super::overrides::{Ignore, Override};
+use super::overrides::{Ignore, Override, texts_of};
 use super::purposes::PurposeSettings;
 use super::selection::Selection;
 use super::severities::{Severities, add_levels};
 use super::values::{Level, Word};
+use super::word_index::WordIndex;
 use crate::finding::{ResolvedLocation, Severity, Violation};
 use crate::manifest::{Cluster, Object};
 use crate::rule::{self, Rule};
@@ -31,6 +33,10 @@ pub struct Policy {
     /// What files are for.
     pub purposes: PurposeSettings,
     overrides: Vec<ResolvedOverride>,
+    /// The overrides that have `paths`.
+    by_path: WordIndex,
+    /// The overrides that have no `paths`.
+    by_object: WordIndex,
     enforced: FxHashSet<Part>,
     /// The absolute directory of the configuration, if it has a file.
     directory: Option<PathBuf>,
@@ -72,7 +78,7 @@ pub struct AcceptedWord {
 /// A violation with the facts that overrides match on.
 #[derive(Clone, Copy, Debug)]
 pub struct ViolationContext<'a, 't> {
-    /// The overrides that match its file, from [`Policy::overrides_for`].
+    /// The overrides with `paths` that match its file, from [`Policy::overrides_for`].
     pub overrides: &'a [usize],
 
     /// The object.
@@ -132,7 +138,16 @@ impl Policy {
             };
             overrides.push(excluded.without(&enforced));
         }
+        let (mut by_path, mut by_object) = (Vec::new(), Vec::new());
+        for (index, ResolvedOverride { own, .. }) in overrides.iter().enumerate() {
+            match own.path_words() {
+                Some(words) => by_path.push((index, vec![words])),
+                None => by_object.push((index, own.object_words())),
+            }
+        }
         Ok(Self {
+            by_path: WordIndex::new(&by_path),
+            by_object: WordIndex::new(&by_object),
             cluster: configuration.undeclared(),
             enforced,
             directory: configuration
@@ -215,12 +230,24 @@ impl Policy {
         }
     }
 
-    /// Returns the indexes of the overrides that match a file.
+    /// Returns the indexes of the overrides whose `paths` match a file.
     #[must_use]
     pub fn overrides_for(&self, file: &Path) -> Vec<usize> {
-        let all = self.overrides.iter().enumerate();
-        let matching = all.filter(|(_, scoped)| scoped.own.matches_file(file));
-        matching.map(|(index, _)| index).collect()
+        let path = std::iter::once_with(|| absolute(file).to_string_lossy().into_owned());
+        let mut matching = self.by_path.candidates(path);
+        matching.retain(|&index| self.overrides[index].own.matches_file(file));
+        matching
+    }
+
+    /// Returns the indexes of the overrides without `paths` that might match an object or one of its containers.
+    #[must_use]
+    pub fn overrides_near<'c>(
+        &self,
+        object: Option<&'c Object<'_>>,
+        containers: impl Iterator<Item = Cow<'c, str>>,
+    ) -> Vec<usize> {
+        self.by_object
+            .candidates(object.into_iter().flat_map(texts_of).chain(containers))
     }
 
     /// Whether the rule is enabled for this violation.
@@ -290,7 +317,8 @@ impl Policy {
         today: Date,
     ) -> impl Iterator<Item = (&'p IgnoreEntry, &'p AcceptedWord)> {
         let part = part(rule, rules, about.violation.case.as_deref());
-        let accepted = self.matching(about).flat_map(|scoped| &scoped.accepted);
+        let matching = self.matching(about, |scoped| !scoped.accepted.is_empty());
+        let accepted = matching.flat_map(|index| &self.overrides[index].accepted);
         let accepted = accepted.filter(move |accepted| !accepted.is_expired(today));
         accepted.flat_map(move |accepted| {
             let words = accepted.words.iter();
@@ -304,32 +332,43 @@ impl Policy {
         self.overrides.iter().flat_map(|scoped| &scoped.accepted)
     }
 
-    /// Returns the last of these overrides that matches the violation.
-    pub fn last_matching(&self, of: &[usize], about: ViolationContext<'_, '_>) -> Option<usize> {
-        let mut matching = of.iter().rev().copied();
-        matching.find(|index| {
-            about.overrides.contains(index)
-                && self
-                    .overrides
-                    .get(*index)
-                    .is_some_and(|one| one.matches(about))
+    /// Returns the indexes of the overrides that set parameters and match the violation, in order.
+    pub fn with_params<'p>(
+        &'p self,
+        about: ViolationContext<'p, '_>,
+    ) -> impl DoubleEndedIterator<Item = usize> {
+        self.matching(about, |scoped| {
+            scoped
+                .own
+                .rules
+                .0
+                .iter()
+                .any(|(_, setting)| !setting.params.0.is_empty())
         })
     }
 
     fn level(&self, part: Part, about: ViolationContext<'_, '_>) -> Option<Level> {
-        let levels = self.matching(about);
-        levels
-            .filter_map(|scoped| scoped.levels.get(&part).copied())
-            .last()
+        let last = self
+            .matching(about, |scoped| scoped.levels.contains_key(&part))
+            .next_back()?;
+        self.overrides[last].levels.get(&part).copied()
     }
 
+    /// The indexes of the overrides that are relevant and match, in order.
     fn matching<'p>(
         &'p self,
         about: ViolationContext<'p, '_>,
-    ) -> impl Iterator<Item = &'p ResolvedOverride> {
-        let for_file = about.overrides.iter();
-        let for_file = for_file.filter_map(|&index| self.overrides.get(index));
-        for_file.filter(move |scoped| scoped.matches(about))
+        is_relevant: impl Fn(&ResolvedOverride) -> bool,
+    ) -> impl DoubleEndedIterator<Item = usize> {
+        let container = about.violation.container.as_deref().map(Cow::Borrowed);
+        let mut near = self.overrides_near(about.object, container.into_iter());
+        near.extend(about.overrides);
+        near.sort();
+        near.into_iter().filter(move |&index| {
+            self.overrides
+                .get(index)
+                .is_some_and(|scoped| is_relevant(scoped) && scoped.matches(about))
+        })
     }
 }
 

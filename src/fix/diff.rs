@@ -13,8 +13,15 @@ const TIMEOUT: Duration = Duration::from_secs(2);
 /// Returns the edits that turn `old` into `new`, in order: one for each run of changed lines, narrowed to whole words.
 #[must_use]
 pub fn difference(old: &str, new: &str) -> Vec<Replacement> {
-    let lines = |text| str::split_inclusive(text, '\n').collect::<Vec<_>>();
-    let (old_lines, new_lines) = (lines(old), lines(new));
+    // Most of a large text is unchanged, and each compared line takes 50 bytes.
+    let skipped = common(lines(old).map(str::as_bytes), lines(new).map(str::as_bytes));
+    let (old, new) = (&old[skipped..], &new[skipped..]);
+    let end = common(
+        lines(old).rev().map(str::as_bytes),
+        lines(new).rev().map(str::as_bytes),
+    );
+    let (old, new) = (&old[..old.len() - end], &new[..new.len() - end]);
+    let (old_lines, new_lines): (Vec<_>, Vec<_>) = (lines(old).collect(), lines(new).collect());
     let operations = similar::capture_diff_slices_deadline(
         similar::Algorithm::Myers,
         &old_lines,
@@ -41,6 +48,7 @@ pub fn difference(old: &str, new: &str) -> Vec<Replacement> {
         if old != new {
             let prefix = common(words(old), words(new));
             let suffix = common(words(&old[prefix..]).rev(), words(&new[prefix..]).rev());
+            let start = skipped + start;
             let span = Span::new(start + prefix, start + old.len() - suffix);
             edits.push((span, new[prefix..new.len() - suffix].to_owned()));
         }
@@ -55,6 +63,10 @@ pub fn unified_diff(path: &str, old: &str, new: &str) -> String {
     diff.unified_diff()
         .header(&format!("a/{path}"), &format!("b/{path}"))
         .to_string()
+}
+
+fn lines(text: &str) -> impl DoubleEndedIterator<Item = &str> {
+    text.split_inclusive('\n')
 }
 
 /// Returns the offset of each line, and the length of the text.

@@ -10,6 +10,9 @@ use crate::value::pattern::Size;
 /// Upper limit for schemas nested in each other while one value is checked.
 const MAX_DEPTH: usize = 300;
 
+/// Upper limit for the schemas and properties that all `unevaluated*` keywords depend on.
+const MAX_EXPANDED: usize = 20_000;
+
 /// Counts steps, and returns whether the work can go on.
 pub(super) type Spend<'s> = dyn Fn(usize) -> bool + 's;
 
@@ -108,6 +111,55 @@ impl Estimator {
 }
 
 const UNEVALUATED: [&str; 2] = ["unevaluatedItems", "unevaluatedProperties"];
+
+/// Whether compiling a schema takes bounded time and stack. The compiler follows references recursively, and for `unevaluated*`
+/// it follows each one again wherever it occurs.
+pub(super) fn is_compilable(schema: &Value) -> bool {
+    let mut room = MAX_EXPANDED;
+    let has_unevaluated = |part: &&Value| UNEVALUATED.iter().any(|name| part.get(name).is_some());
+    height(schema, schema, 0, &mut FxHashMap::default()) <= MAX_DEPTH
+        && descendants(schema)
+            .filter(has_unevaluated)
+            .all(|part| expand(schema, part, 0, &mut room))
+}
+
+/// How deeply values and the targets of their references are nested. `known` has the result for each reference.
+fn height<'s>(
+    root: &'s Value,
+    part: &'s Value,
+    depth: usize,
+    known: &mut FxHashMap<&'s str, usize>,
+) -> usize {
+    if depth > MAX_DEPTH {
+        return depth;
+    }
+    let mut below = 0;
+    if let Some(reference) = part["$ref"].as_str() {
+        if !known.contains_key(reference) {
+            // A cycle ends here.
+            known.insert(reference, 0);
+            let own = target(root, &part["$ref"])
+                .map_or(0, |target| height(root, target, depth + 1, known));
+            known.insert(reference, own);
+        }
+        below = known[reference];
+    }
+    let heights = children(part).map(|child| height(root, child, depth + 1, known));
+    1 + heights.fold(below, usize::max)
+}
+
+/// Counts the schemas that apply to the same value as `part`. Returns whether there is room for them.
+fn expand(root: &Value, part: &Value, depth: usize, room: &mut usize) -> bool {
+    let lists = ["allOf", "anyOf", "oneOf", "dependentSchemas"]
+        .into_iter()
+        .flat_map(|name| children(&part[name]));
+    let single = ["if", "then", "else"]
+        .into_iter()
+        .filter_map(|name| part.get(name));
+    *room = room.saturating_sub(1 + children(&part["properties"]).count());
+    let mut parts = lists.chain(single).chain(target(root, &part["$ref"]));
+    *room > 0 && depth <= MAX_DEPTH && parts.all(|part| expand(root, part, depth + 1, room))
+}
 
 /// Whether a reference is a plain JSON pointer into its own document.
 pub(super) fn is_pointer(reference: &str) -> bool {

@@ -40,10 +40,14 @@ impl ValuesSchema {
     /// Charges the work of [`Self::parse`] in advance.
     ///
     /// # Errors
-    /// If the budget runs out.
+    /// If the budget runs out, or the work has no bound.
     pub fn charge_parsing(text: &str, budget: &Budget) -> Result<(), OverBudget> {
         budget.spend(text.len())?;
-        pattern::charge_compiling(cost::patterns(&read(text).unwrap_or_default()), budget)
+        let schema = read(text).unwrap_or_default();
+        if !cost::is_compilable(&schema) {
+            return Err(OverBudget);
+        }
+        pattern::charge_compiling(cost::patterns(&schema), budget)
     }
 
     /// The path of each value that does not match, with words that follow its name.

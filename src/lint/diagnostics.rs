@@ -59,7 +59,7 @@ pub(super) fn over_budget(
     inputs: &[Input],
 ) -> impl Iterator<Item = Entry> {
     checks.into_iter().map(|(source, check)| {
-        let reason = format!("not fully checked: {check} is too large for its share of the budget for time and memory");
+        let reason = format!("{check} is too large for its share of the time and memory budget");
         gap(&inputs[source.0 as usize].path, &reason)
     })
 }

@@ -1,6 +1,10 @@
 //! Finds the policy and the overrides that apply to each file.
 
+use std::collections::BTreeMap;
+use std::iter;
 use std::path::Path;
+
+use rustc_hash::FxHashMap;
 
 use super::source_map::SourceMap;
 
@@ -130,48 +134,91 @@ impl Linter<'_> {
     ) -> Vec<RuleViolation> {
         let wants = |rule: usize, found: &Violation| self.enables(policies, set, rule, found);
         let mut found = self.engine.check(set, &wants);
-        if !self.variants.is_empty() {
-            found.retain(|found| self.variant_at(policies, set, found).is_none());
-            for (index, varied) in self.variants.iter().enumerate() {
-                if !policies
-                    .files
-                    .iter()
-                    .any(|own| own.index == varied.own.policy)
-                {
-                    continue;
-                }
-                let places = &varied.own.places;
-                let wants = |rule: usize, found: &Violation| wants(places[rule], found);
-                let own = varied.engine.check(set, &wants).into_iter();
-                let own = own.map(|(rule, violation)| (places[rule], violation));
-                found.extend(
-                    own.filter(|found| self.variant_at(policies, set, found) == Some(index)),
-                );
-            }
+        if self.variants.is_empty() {
+            return found;
+        }
+        let variants = Variants::of(self, set, policies);
+        found.retain(|found| variants.at(found).is_none());
+        for (index, varied) in variants.to_run() {
+            let places = &varied.own.places;
+            let wants = |rule: usize, found: &Violation| wants(places[rule], found);
+            let own = varied.engine.check(set, &wants).into_iter();
+            let own = own.map(|(rule, violation)| (places[rule], violation));
+            found.extend(own.filter(|found| variants.at(found) == Some(index)));
         }
         found
     }
+}
+
+/// Upper limit for the variants that run on one set. Each one checks the whole set.
+const MAX_VARIANTS: usize = 200;
+
+/// The variants that might apply to one set.
+struct Variants<'a, 'r, 'l, 't> {
+    all: &'a [VariantEngine<'r>],
+    set: &'a ObjectSet<'t>,
+    policies: &'a SetPolicies<'l>,
+    /// By policy and override: the index of the variant, and a text that it might apply to.
+    near: BTreeMap<(usize, Option<usize>), (usize, SourceId)>,
+}
+
+impl<'a, 'r, 'l, 't> Variants<'a, 'r, 'l, 't> {
+    fn of(linter: &'a Linter<'r>, set: &'a ObjectSet<'t>, policies: &'a SetPolicies<'l>) -> Self {
+        let (mut texts, mut distinct) = (FxHashMap::default(), BTreeMap::new());
+        for (file, source) in policies.files.iter().zip((0..).map(SourceId)) {
+            distinct.insert(file.index, file.policy);
+            let general = file.policy.overrides_near(None, iter::empty());
+            let overrides = general.iter().chain(&file.overrides).copied().map(Some);
+            texts.extend(overrides.chain([None]).map(|of| ((file.index, of), source)));
+        }
+        for (index, object) in set.indexed() {
+            for (&at, policy) in &distinct {
+                let containers = set
+                    .workloads_at(index)
+                    .flat_map(|workload| workload.pod.containers());
+                let near = policy
+                    .overrides_near(Some(object), containers.map(|container| container.name()));
+                texts.extend(near.into_iter().map(|of| ((at, Some(of)), object.source)));
+            }
+        }
+        let near = linter
+            .variants
+            .iter()
+            .enumerate()
+            .filter_map(|(index, varied)| {
+                let key = (varied.own.policy, varied.own.of);
+                Some((key, (index, *texts.get(&key)?)))
+            });
+        Self {
+            all: &linter.variants,
+            set,
+            policies,
+            near: near.collect(),
+        }
+    }
+
+    /// The variants within the limit. The set records the others.
+    fn to_run(&self) -> impl Iterator<Item = (usize, &'a VariantEngine<'r>)> {
+        for (_, source) in self.near.values().skip(MAX_VARIANTS) {
+            self.set
+                .add_over_budget(*source, "the list of overrides with parameters".to_owned());
+        }
+        self.near
+            .values()
+            .take(MAX_VARIANTS)
+            .map(|(index, _)| (*index, &self.all[*index]))
+    }
 
     /// The index of the variant that applies to a violation.
-    fn variant_at(
-        &self,
-        policies: &SetPolicies<'_>,
-        set: &ObjectSet<'_>,
-        found: &RuleViolation,
-    ) -> Option<usize> {
-        let (rule, violation) = found;
-        let own = policies.at(violation.location);
-        let variants = self.variants.iter().enumerate();
-        let of_rule = variants.filter(|(_, varied)| {
-            varied.own.policy == own.index && varied.own.places.contains(rule)
-        });
-        let of_rule: Vec<_> = of_rule
-            .map(|(index, varied)| (index, varied.own.of))
-            .collect();
-        let overrides: Vec<usize> = of_rule.iter().filter_map(|(_, of)| *of).collect();
-        let about = own.about(set, violation);
-        let last = own.policy.last_matching(&overrides, about);
-        let holds = |(_, of): &&(usize, Option<usize>)| *of == last;
-        of_rule.iter().find(holds).map(|(index, _)| *index)
+    fn at(&self, (rule, violation): &RuleViolation) -> Option<usize> {
+        let own = self.policies.at(violation.location);
+        let overrides = own.policy.with_params(own.about(self.set, violation)).rev();
+        let variants = overrides
+            .map(Some)
+            .chain([None])
+            .filter_map(|of| self.near.get(&(own.index, of)));
+        variants
+            .map(|(index, _)| *index)
+            .find(|index| self.all[*index].own.places.contains(rule))
     }
 }

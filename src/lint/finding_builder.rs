@@ -48,7 +48,7 @@ pub(super) struct FindingBuilder<'a, 'r> {
     marks: RefCell<Vec<TrackedDirective>>,
     directive_index: suppress::DirectiveIndex,
     /// The selectors in the configuration that suppressed a finding.
-    accepting: RefCell<Vec<Used>>,
+    accepting: RefCell<FxHashSet<Used>>,
     /// By text and node of the object: its findings share its name.
     names: RefCell<FxHashMap<(SourceId, u32), Arc<ObjectName>>>,
     /// Strings that findings share, such as the help of a rule.

@@ -19,6 +19,7 @@ use super::source_map::SourceMap;
 use super::unbuilt::PendingChanges;
 use super::{
     Input, Linter, PlaceOf, SetResult, chart_view, coverage, diagnostics, directives, history,
+    oversized,
 };
 use crate::finding::{Class, Concern, Confidence, Entry, FileSetInfo, Outcome, Violation};
 use crate::manifest::change::Deployer;
@@ -108,6 +109,16 @@ pub(super) fn lint(
     let is_unbuilt = file_set.grouped_by == GroupedBy::Unbuilt && !file_set.parts.is_empty();
     let pending = PendingChanges::of(if is_unbuilt { inputs } else { &[] }, rendered.project);
     let mut check_all = |set: &ObjectSet<'_>| {
+        let parts = oversized::split(set);
+        if let Some((_, large)) = &parts {
+            add_findings(
+                &builder,
+                large,
+                oversized::violations(linter, large, &policies),
+                &mut outcome,
+            );
+        }
+        let set = parts.as_ref().map_or(set, |(rest, _)| rest);
         let found = violations(linter, set, &policies, &pending);
         add_findings(&builder, set, found, &mut outcome);
         not_evaluated.extend(set.not_evaluated());

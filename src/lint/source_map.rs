@@ -345,7 +345,10 @@ impl MappedText<'_> {
         };
         let links = self.rendering.output.origins.chain(id).map(|origin| {
             let mut location = self.locate(origin.location);
+            // A template can repeat a short text thousands of times, and each finding would search all of them.
+            let is_searched = range.len() <= 16 * location.span.len().max(256);
             if !span.contains(range)
+                && is_searched
                 && let Some(found) = narrow(self.output(range), inner, self.written(location))
             {
                 location.span = found.after(location.span.start);

@@ -67,6 +67,39 @@ impl<'t> ObjectSet<'t> {
         }
     }
 
+    /// Returns a copy that has only the objects whose indexes `keeps` accepts.
+    #[must_use]
+    pub fn subset(&self, keeps: impl Fn(usize) -> bool) -> Self {
+        let kept: Vec<_> = (0..self.objects.len())
+            .filter(|&index| keeps(index))
+            .collect();
+        let moved = |index: &usize| kept.binary_search(index).ok();
+        let appliers = self
+            .appliers
+            .iter()
+            .filter_map(|(source, index)| Some((*source, moved(index)?)));
+        let incomplete = self
+            .incomplete
+            .iter()
+            .map(|(index, why)| (index.as_ref().and_then(moved), why.clone()));
+        Self {
+            documents: self.documents.clone(),
+            objects: kept
+                .iter()
+                .map(|&index| self.objects[index].clone())
+                .collect(),
+            is_unbuilt: self.is_unbuilt,
+            patches: self.patches.clone(),
+            rendered: self.rendered.clone(),
+            partial: self.partial.clone(),
+            appliers: appliers.collect(),
+            has_gap: self.has_gap,
+            incomplete: incomplete.collect(),
+            custom: self.custom.clone(),
+            ..Self::of(self.cluster.clone())
+        }
+    }
+
     /// Returns the readable documents without a kind, such as node configurations and inventories.
     pub fn plain_documents(&self) -> impl Iterator<Item = (SourceId, Node<'t>)> {
         let documents = self.documents.iter();

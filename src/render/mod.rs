@@ -46,7 +46,7 @@ pub use walk::Unit;
 pub const BUILD_FAILED: &str = "build-failed";
 
 /// The reason of the gap for a rendering that runs out of its budget.
-const OVER_BUDGET: &str = "not rendered: too large for its share of the budget for time and memory";
+const OVER_BUDGET: &str = "not rendered: too large for its share of the time and memory budget";
 
 /// The objects of one kustomization, release or application. The source of each location is an index into `output.files`.
 #[derive(Debug, Default)]

@@ -23,8 +23,8 @@ pub struct Resource {
     pub file: Arc<str>,
     rendering: Arc<Rendering>,
     tree: Arc<Tree>,
-    /// The index of its document, and its index among the objects of that document.
-    position: (usize, usize),
+    /// The ID of its mapping in the tree.
+    node: u32,
 }
 
 /// The objects of one cluster.
@@ -64,12 +64,12 @@ impl Resource {
         let tree = Tree::from_yaml(&output.text);
         let tree = Arc::new(tree);
         let mut resources = Vec::new();
-        let documents = tree.documents().enumerate();
-        for (index, document) in documents.filter(|(_, document)| document.error().is_none()) {
-            let objects = objects(SourceId::default(), document, None)
-                .into_iter()
-                .enumerate();
-            for (item, object) in objects.filter(|(_, object)| is_relevant(object)) {
+        for document in tree
+            .documents()
+            .filter(|document| document.error().is_none())
+        {
+            let objects = objects(SourceId::default(), document, None);
+            for object in objects.into_iter().filter(is_relevant) {
                 let origin =
                     output.first_written(object.root.get("kind").unwrap_or(object.root).span());
                 resources.push(Self {
@@ -81,7 +81,7 @@ impl Resource {
                         .unwrap_or_default(),
                     rendering: rendering.clone(),
                     tree: tree.clone(),
-                    position: (index, item),
+                    node: object.root.id(),
                 });
             }
         }
@@ -117,12 +117,7 @@ impl Resource {
     /// The mapping that holds the object.
     #[must_use]
     pub fn root(&self) -> Option<Node<'_>> {
-        let document = self.tree.document(self.position.0)?;
-        Some(
-            objects(SourceId::default(), document, None)
-                .get(self.position.1)?
-                .root,
-        )
+        self.tree.node(self.node)
     }
 
     pub(super) fn output(&self) -> &RenderedText {

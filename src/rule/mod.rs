@@ -122,7 +122,7 @@ impl Rule {
         Ok(Self {
             id: id.into(),
             group: group.into(),
-            is_from_input: false,
+            is_from_input: !embedded::has(id),
             kinds: Kinds::new(&file.kinds).map_err(|why| RuleError::at("/kinds", why))?,
             needs: Needs::new(&file.needs).map_err(|why| RuleError::at("/needs", why))?,
             check,

@@ -15,6 +15,8 @@ pub(super) fn marks(
     set: &ObjectSet<'_>,
     marks: &mut Vec<Directive>,
 ) {
+    // The comments above a line share it.
+    let mut line = Span::default();
     for &span in tree.comments() {
         let Some(whole) = text.get(span.range()) else {
             continue;
@@ -30,12 +32,17 @@ pub(super) fn marks(
         let Some((reach, directive)) = read else {
             continue;
         };
+        let mut own_line = || {
+            if line.start <= span.start {
+                line = target_line(text, span);
+            }
+            line
+        };
         let scope = match reach {
-            CommentScope::Line => DirectiveScope::Bytes(target_line(text, span)),
+            CommentScope::Line => DirectiveScope::Bytes(own_line()),
             CommentScope::File => DirectiveScope::File,
-            CommentScope::Object => object_around(set, source, text, span).map_or_else(
-                || DirectiveScope::Bytes(target_line(text, span)),
-                DirectiveScope::Bytes,
+            CommentScope::Object => DirectiveScope::Bytes(
+                object_around(set, source, text, span).unwrap_or_else(own_line),
             ),
         };
         marks.push(Directive { scope, ..directive });

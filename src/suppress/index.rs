@@ -10,6 +10,9 @@ const BLOCK: u32 = 1024;
 /// A larger scope is listed once for its whole file.
 const MAX_SCOPE: usize = 64 * 1024;
 
+/// Upper limit for the directives that each finding is compared with. Further ones suppress nothing.
+const MAX_PER_BLOCK: usize = 256;
+
 /// The indexes of directives, by the blocks of text that they apply to. `None` is the whole file.
 #[derive(Debug)]
 pub struct DirectiveIndex(FxHashMap<(SourceId, Option<u32>), Vec<usize>>);
@@ -34,6 +37,9 @@ impl DirectiveIndex {
                 _ => add(None),
             }
         }
+        blocks
+            .values_mut()
+            .for_each(|directives| directives.truncate(MAX_PER_BLOCK));
         Self(blocks)
     }
 

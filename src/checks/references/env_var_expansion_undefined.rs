@@ -2,6 +2,8 @@
 
 use std::borrow::Cow;
 
+use rustc_hash::{FxHashMap, FxHashSet};
+
 use crate::manifest::ObjectSet;
 use crate::rule::{Anchor, ContainerContext, Diagnostic};
 use crate::span::Span;
@@ -12,6 +14,9 @@ use crate::yaml::Node;
 const SHELLS: &[&str] = &[
     "ash", "bash", "busybox", "dash", "ksh", "make", "pwsh", "sh", "zsh",
 ];
+
+/// Upper limit for the variables of `envFrom`. Beyond it, any variable might be defined.
+const MAX_IMPORTED: usize = 2000;
 
 pub(crate) fn check(context: &ContainerContext) {
     let graph = context.graph();
@@ -28,18 +33,23 @@ pub(crate) fn check(context: &ContainerContext) {
         return;
     }
     let imported = EnvImports::of(context);
+    let first: FxHashMap<&str, usize> = names
+        .iter()
+        .enumerate()
+        .rev()
+        .map(|(at, name)| (&**name, at))
+        .collect();
     for (at, variable) in variables.iter().enumerate() {
         let Some(value) = variable.get("value") else {
             continue;
         };
         for (name, span) in expansions(value) {
-            let is_defined = names[..at].contains(&name.as_str().into());
-            if is_defined || imported.may_have(&name) {
+            let defined = first.get(name.as_str());
+            if defined.is_some_and(|defined| *defined < at) || imported.may_have(&name) {
                 continue;
             }
-            let later = names[at..].iter().position(|other| *other == name);
             let mark = Anchor::Bytes { node: value, span };
-            match later {
+            match defined {
                 Some(_) => context
                     .report(
                         mark,
@@ -60,7 +70,7 @@ pub(crate) fn check(context: &ContainerContext) {
     }
     for word in words {
         for (name, span) in expansions(word) {
-            if !names.contains(&name.as_str().into()) && !imported.may_have(&name) {
+            if !first.contains_key(name.as_str()) && !imported.may_have(&name) {
                 undefined(context, Anchor::Bytes { node: word, span }, &name);
             }
         }
@@ -81,7 +91,7 @@ fn items<'t>(node: Node<'t>, list: &str) -> Vec<Node<'t>> {
 struct EnvImports {
     /// Whether a source is unknown and might define any variable.
     is_open: bool,
-    keys: Vec<String>,
+    keys: FxHashSet<String>,
 }
 
 impl EnvImports {
@@ -90,7 +100,7 @@ impl EnvImports {
             // Operators can inject variables into the pods of their custom resources.
             is_open: !context.object.is_builtin(),
             // Each pod of an Indexed Job gets its index.
-            keys: vec!["JOB_COMPLETION_INDEX".to_owned()],
+            keys: FxHashSet::from_iter(["JOB_COMPLETION_INDEX".to_owned()]),
         };
         let namespace = context.object.namespace.as_deref();
         for source in items(context.node, "envFrom") {
@@ -104,12 +114,17 @@ impl EnvImports {
                     &source.get(field)?.get("name")?.text(),
                 )
             });
-            match keys {
+            match keys.filter(|keys| found.keys.len() + keys.len() <= MAX_IMPORTED) {
                 Some(keys) => {
                     let prefixed = keys.into_iter().map(|key| format!("{prefix}{key}"));
                     found.keys.extend(prefixed);
                 }
-                None => found.is_open = true,
+                None => {
+                    return Self {
+                        is_open: true,
+                        ..found
+                    };
+                }
             }
         }
         found
@@ -121,7 +136,7 @@ impl EnvImports {
             || name.contains("_SERVICE_PORT")
             || name.ends_with("_PORT")
             || name.contains("_PORT_");
-        self.is_open || is_of_service || self.keys.iter().any(|key| key == name)
+        self.is_open || is_of_service || self.keys.contains(name)
     }
 }
 
@@ -135,7 +150,7 @@ fn keys_of(
     let (_, object) = set.graph().named(("", kind), namespace, name).next()?;
     let entries = object.root.each_of(["data", "stringData"]);
     let keys = entries.flat_map(Node::entries).filter_map(Node::key_text);
-    let keys: Vec<String> = keys.map(Cow::into_owned).collect();
+    let keys: Vec<String> = keys.take(MAX_IMPORTED + 1).map(Cow::into_owned).collect();
     let is_known = !keys.is_empty() && !keys.iter().any(|key| placeholder::is_unknown(key));
     is_known.then_some(keys)
 }
@@ -154,8 +169,11 @@ fn expansions(node: Node) -> Vec<(String, Span)> {
             at += 1;
             continue;
         }
-        let name = rest.strip_prefix('(').and_then(|rest| rest.split_once(')'));
-        if let Some((name, _)) = name.filter(|(name, _)| is_name(name)) {
+        let name = rest.strip_prefix('(').and_then(|rest| {
+            let end = rest.find([')', '$'])?;
+            rest[..=end].strip_suffix(')')
+        });
+        if let Some(name) = name.filter(|name| is_name(name)) {
             let start = node.span().start as usize + next;
             let span = Span::new(start, start + name.len() + "$()".len());
             found.push((name.to_owned(), span));

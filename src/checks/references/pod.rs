@@ -72,8 +72,12 @@ fn lacks(object: &Object, key: &str) -> bool {
             .take(MAX_COMPARED)
             .any(|listed| listed.trim() == key)
     });
-    keys().next().is_some() && !is_token && !is_generated && !keys().any(|other| may_be(&other))
+    let is_searched = keys().next().is_some() && keys().nth(MAX_KEYS).is_none();
+    is_searched && !is_token && !is_generated && !keys().any(|other| may_be(&other))
 }
+
+/// Upper limit for the keys that each reference is compared with.
+const MAX_KEYS: usize = 1024;
 
 /// The annotation that lists the keys that <https://github.com/mittwald/kubernetes-secret-generator> adds.
 const GENERATED: &str = "secret-generator.v1.mittwald.de/autogenerate";

@@ -9,6 +9,9 @@ use crate::rule::{Anchor, WorkloadContext};
 use crate::value::{near, placeholder};
 use crate::yaml::Node;
 
+/// Upper limit for the volumes that an undefined name is compared with.
+const MAX_COMPARED: usize = 64;
+
 pub(crate) fn check(context: &WorkloadContext) {
     if !context.object.is_builtin() {
         return;
@@ -80,7 +83,7 @@ fn undefined(context: &WorkloadContext, container: Container, name: Node, known:
         container.name(),
         name.text()
     );
-    if let Some(near) = near::nearest(&name.text(), known.iter().copied()) {
+    if let Some(near) = near::nearest(&name.text(), known.iter().copied().take(MAX_COMPARED)) {
         message.push_str(&format!("; did you mean `{near}`?"));
     }
     context
