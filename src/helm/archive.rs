@@ -96,14 +96,10 @@ impl<'b> Archive<'b> {
     }
 
     fn header(&mut self) -> Result<Option<Header>, Refusal> {
-        let mut block = [0; BLOCK];
-        if self.0.read(&mut block[..1])? == 0 {
-            return Ok(None);
-        }
-        self.0.read_exact(&mut block[1..])?;
-        if block == [0; BLOCK] {
-            return Ok(None);
-        }
+        let Some(mut block) = self.block()? else {
+            // The archive ends with two such blocks.
+            return self.block()?.map_or(Ok(None), |_| Err(invalid_header()));
+        };
         let header = Header(block);
         let checksum = header.number(148, 8)? as isize;
         block[148..156].fill(b' ');
@@ -113,6 +109,15 @@ impl<'b> Archive<'b> {
             return Err(invalid_header());
         }
         Ok(Some(header))
+    }
+
+    /// Reads a block; `None` if it has only zeros, or if there is none.
+    fn block(&mut self) -> io::Result<Option<[u8; BLOCK]>> {
+        let mut block = [0; BLOCK];
+        if self.0.read(&mut block[..1])? > 0 {
+            self.0.read_exact(&mut block[1..])?;
+        }
+        Ok(Some(block).filter(|block| *block != [0; BLOCK]))
     }
 }
 

@@ -6,6 +6,7 @@
 )]
 
 mod baseline;
+mod budget;
 mod custom_rules;
 mod enforce;
 mod fair_change;

@@ -4,6 +4,7 @@
     reason = "a helper that fails is a test that fails"
 )]
 
+mod archives;
 mod commands;
 mod hostile;
 mod oracle;
