@@ -16,6 +16,9 @@ use crate::value::path::base_name;
 const MAX_BYTES: usize = 100 << 20;
 /// Helm's limit for one file.
 const MAX_FILE_BYTES: usize = 5 << 20;
+/// Upper limit for how much larger than its files a chart is once it is unpacked, beyond [`FREE_BYTES`]. Gzip reaches 1,000.
+const MAX_RATIO: usize = 64;
+const FREE_BYTES: usize = 2 << 20;
 /// The minimum size that a file or directory counts as. It limits their number to about 25,000.
 const ENTRY_BYTES: usize = 4096;
 /// Upper limit for nested directories. A link can form a loop.
@@ -63,6 +66,8 @@ pub(super) struct Reader<'f> {
     pub project: &'f dyn ProjectFiles,
     pub budget: &'f Budget,
     used_bytes: usize,
+    /// The bytes that archives can still unpack to.
+    room: usize,
 }
 
 pub(super) fn join(directory: &str, name: &str) -> String {
@@ -79,12 +84,14 @@ impl<'f> Reader<'f> {
             project,
             budget,
             used_bytes: 0,
+            room: FREE_BYTES,
         }
     }
 
     pub(super) fn read(&mut self, path: &str) -> Result<Contents, Error> {
         if self.project.list(path).is_none() {
-            return self.unpack(path, &self.file(path)?);
+            let bytes = self.file(path)?;
+            return self.unpack(path, &bytes);
         }
         let rules = join(path, ".helmignore");
         let rules = ignore_rules(&File::new(
@@ -114,7 +121,9 @@ impl<'f> Reader<'f> {
         loop {
             let mut admitted = Ok(());
             let file = archive.next_file(&mut |name, size| {
-                admitted = self.spend(name, size);
+                admitted = self
+                    .make_room(path, size)
+                    .and_then(|()| self.spend(name, size));
                 admitted.is_ok()
             });
             admitted?;
@@ -137,10 +146,25 @@ impl<'f> Reader<'f> {
         }
     }
 
-    fn file(&self, path: &str) -> Result<Arc<[u8]>, Error> {
-        self.project
-            .read(path)
-            .map_err(|error| Error::new(ErrorKind::Chart, format!("`{path}` {error}"), None))
+    fn file(&mut self, path: &str) -> Result<Arc<[u8]>, Error> {
+        let read = self.project.read(path);
+        let bytes =
+            read.map_err(|error| Error::new(ErrorKind::Chart, format!("`{path}` {error}"), None))?;
+        self.room = self
+            .room
+            .saturating_add(bytes.len().saturating_mul(MAX_RATIO));
+        Ok(bytes)
+    }
+
+    fn make_room(&mut self, archive: &str, bytes: usize) -> Result<(), Error> {
+        self.room = self.room.checked_sub(bytes).ok_or_else(|| {
+            let message = format!(
+                "`{}` is too large: it unpacks to over {MAX_RATIO} times its size",
+                base_name(archive)
+            );
+            Error::new(ErrorKind::Limit, message, None)
+        })?;
+        Ok(())
     }
 
     fn spend(&mut self, name: &str, bytes: usize) -> Result<(), Error> {

@@ -169,7 +169,7 @@ impl<'f> Reserve<'f> {
         );
         for ((index, identity, had), part) in exhausted.into_iter().zip(parts) {
             // The work is repeated from its start, so a small increase would mostly be wasted.
-            if part.steps > had.steps || part.bytes > had.bytes {
+            if !(had + had / 2).covers(part) {
                 let grant = accounts[index].grants.entry(identity).or_default();
                 *grant = *grant + part;
                 has_grant[index] = true;

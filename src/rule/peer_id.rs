@@ -5,14 +5,9 @@ use super::{RuleFile, embedded};
 /// Whether a rule lists `id` under `peers`, in any letter case. The ID of a built-in rule never counts: it means only that rule.
 #[must_use]
 pub fn has_peer_id(file: &RuleFile, id: &str) -> bool {
-    if file.peers.is_empty() || embedded::has(id) {
-        return false;
-    }
-    let id = canonical_peer_id(id);
-    file.peers
-        .values()
-        .flatten()
-        .any(|peer| peer.eq_ignore_ascii_case(&id))
+    let canonical = canonical_peer_id(id);
+    let mut peers = file.peers.values().flatten();
+    peers.any(|peer| peer.eq_ignore_ascii_case(&canonical)) && !embedded::has(id)
 }
 
 /// Returns an ID as `peers` spells it. Trivy also writes `KSV-0014` as `AVD-KSV-0014` and `KSV014`.

@@ -10,7 +10,7 @@ use crate::manifest::ObjectSet;
 use crate::span::SourceId;
 
 /// The steps of a violation, which stays in memory as a finding.
-pub(super) const VIOLATION_STEPS: usize = 5000;
+pub(super) const VIOLATION_STEPS: usize = 1500;
 
 /// The steps that are left for the texts of one set.
 pub(super) struct Shares {
@@ -34,8 +34,7 @@ impl Shares {
             let length = document.source_text().len();
             // Rendered text can be a hundred times as long as its input.
             let is_rendered = set.rendered.binary_search(source).is_ok();
-            let steps =
-                Amount::for_input(200 + if is_rendered { length / 10 } else { length }).steps;
+            let steps = Amount::for_input(100 + length / if is_rendered { 16 } else { 4 }).steps;
             texts.entry(*source).or_insert_with(|| TextShares {
                 share: steps / rules,
                 reserve: steps,

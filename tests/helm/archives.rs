@@ -130,3 +130,14 @@ fn what_helm_might_read_differently_is_a_gap() {
         assert_eq!(render(&members).unwrap_err().kind, ErrorKind::Limit);
     }
 }
+
+#[test]
+fn an_archive_unpacks_in_proportion_to_its_size() {
+    let members = vec![member(b'0', "t/notes", &"a".repeat(4_000_000)); 4];
+    assert!(
+        render(&members)
+            .unwrap_err()
+            .message
+            .contains("times its size")
+    );
+}

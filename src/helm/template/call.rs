@@ -9,6 +9,9 @@ use super::variation::{self, Variation};
 use crate::helm::ErrorKind;
 use crate::span::Span;
 
+/// The steps of calling a function, without those of its arguments and its work.
+const CALL_STEPS: usize = 4;
+
 /// An operand with what it is applied to.
 #[derive(Clone, Copy)]
 struct Command<'c, 'a> {
@@ -231,6 +234,7 @@ impl<'a> Engine<'a> {
         if matches!(name, "and" | "or") {
             return self.short_circuit(scope, name == "or", command);
         }
+        self.heap.spend(CALL_STEPS);
         let mut args = Vec::with_capacity(command.count() + 1);
         args.extend(receiver);
         for (index, operand) in command.arguments.iter().enumerate() {

@@ -220,7 +220,7 @@ impl<'a> Engine<'a> {
         }
         // The syntax tree takes far more memory than the text.
         self.heap
-            .spend(text.text.len() / 2 + 16 * text.text.matches("{{").count());
+            .spend(32 + text.text.len() / 2 + 16 * text.text.matches("{{").count());
         self.check_limits(scope, span)?;
         let invalid = |error: SyntaxError| {
             let mut failure = scope.fail(

@@ -90,11 +90,14 @@ fn to_json<'a>(c: &Call<'_, 'a>, style: Style) -> Outcome<'a> {
 }
 
 fn decode(c: &Call<'_, '_>, syntax: Syntax) -> Result<Written, String> {
-    c.heap.spend(16 + c.str(0).len() / 4);
+    c.heap.spend(64 + c.str(0).len() / 2);
     if syntax == Syntax::Json {
         json::validate(c.str(0))?;
     }
-    Written::parse(c.str(0), syntax).map_err(|error| error.message)
+    let written = Written::parse(c.str(0), syntax).map_err(|error| error.message)?;
+    // Aliases can make it much larger than its text.
+    c.heap.spend(written.size() / 8);
+    Ok(written)
 }
 
 /// Decodes into the Go type of `empty`, which is also the result for an empty document.
@@ -184,6 +187,7 @@ fn decode_digits(encoding: &Encoding, text: &str) -> Result<String, String> {
 
 /// No single value is to blame for a checksum, but the checksum of a placeholder is a placeholder.
 fn hash<'a, D: Digest>(c: &Call<'_, 'a>) -> Outcome<'a> {
+    c.heap.spend(40 + c.str(0).len() / 4);
     let value = c.ok_str(HEXLOWER.encode(&D::digest(to_bytes(c.str(0)))))?;
     Ok(if value.source.role > Role::Value {
         value

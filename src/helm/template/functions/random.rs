@@ -110,7 +110,7 @@ fn random<'a>(c: &Call<'_, 'a>, text: &str) -> Outcome<'a> {
 /// Draws characters with Knuth's linear congruential generator.
 fn draw(c: &Call<'_, '_>, alphabet: &[u8], count: usize) -> String {
     let seed = &c.effects.seed;
-    c.heap.spend(count / 4);
+    c.heap.spend(count / 2);
     let letters = (0..count).map(|_| {
         seed.update(|seed| seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1));
         char::from(alphabet[(seed.get() >> 33) as usize % alphabet.len()])

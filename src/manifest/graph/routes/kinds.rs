@@ -2,6 +2,8 @@
 
 use std::borrow::Cow;
 
+use rustc_hash::FxHashSet;
+
 use super::{Backend, Encryption, Graph, Host, Object, Route, gateway, items, text};
 use crate::yaml::Node;
 
@@ -41,6 +43,7 @@ struct Router<'s, 't> {
 impl<'t> Router<'_, 't> {
     /// Adds one route per rule. A host without a `tls` entry is served in plain text.
     fn ingress(&self, out: &mut Vec<Route<'t>>) {
+        let tls = TlsHosts::of(self.spec);
         for rule in items(self.spec, "rules") {
             let Some(host) = rule.get("host") else {
                 continue;
@@ -57,7 +60,7 @@ impl<'t> Router<'_, 't> {
                     None => self.backend(backend, "serviceName"),
                 }
             });
-            let host = self.host(host, has_tls(self.spec, &host.text()));
+            let host = self.host(host, tls.covers(&host.text()));
             out.push(Route {
                 node: rule,
                 ..self.route(vec![host], backends.collect())
@@ -205,21 +208,24 @@ fn is_service(reference: &Node<'_>) -> bool {
     text(*reference, "kind").is_none_or(|kind| kind == "Service")
 }
 
-/// Whether an Ingress has a certificate for the host: an entry that lists no host serves them all.
-fn has_tls(spec: Node<'_>, host: &str) -> bool {
-    items(spec, "tls").any(|entry| {
-        let mut hosts = items(entry, "hosts").map(Node::text);
-        entry.get("hosts").is_none_or(Node::is_empty) || hosts.any(|other| covers(&other, host))
-    })
-}
+/// The lower-case names that an Ingress has certificates for; `None` if an entry lists no host, and so serves them all.
+struct TlsHosts(Option<FxHashSet<String>>);
 
-/// Whether a certificate's name is the host's, or a wildcard for its first part.
-fn covers(pattern: &str, host: &str) -> bool {
-    let rest = |name: &str| {
-        name.split_once('.')
-            .map(|(_, rest)| rest.to_ascii_lowercase())
-    };
-    pattern.eq_ignore_ascii_case(host) || (pattern.starts_with("*.") && rest(pattern) == rest(host))
+impl TlsHosts {
+    fn of(spec: Node<'_>) -> Self {
+        let lists_hosts = items(spec, "tls").all(|entry| entry.is_filled("hosts"));
+        let hosts = items(spec, "tls").flat_map(|entry| items(entry, "hosts"));
+        Self(lists_hosts.then(|| hosts.map(|host| host.text().to_ascii_lowercase()).collect()))
+    }
+
+    /// Whether a name is the host's, or a wildcard for its first part.
+    fn covers(&self, host: &str) -> bool {
+        let host = host.to_ascii_lowercase();
+        let wildcard = host.split_once('.').map(|(_, rest)| format!("*.{rest}"));
+        self.0.as_ref().is_none_or(|names| {
+            names.contains(&host) || wildcard.is_some_and(|name| names.contains(&name))
+        })
+    }
 }
 
 /// Every name in back quotes inside a `Host(…)` or `HostSNI(…)` of a rule.
