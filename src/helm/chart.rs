@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
-use super::files::{Contents, File, Reader, join};
+use super::files::{Contents, File, Reader, join, parsed_size};
 use super::glob::clean_path;
 use super::template::{Content, Written};
 use super::{Error, ErrorKind, FileSpan, RemoteChart, ValuesLayer};
@@ -445,20 +445,6 @@ impl Loader<'_> {
         (package.name, package.version) = (metadata.text_at("name"), metadata.text_at("version"));
         (package.metadata, package.metadata_file) = (metadata, own);
         Ok(())
-    }
-}
-
-/// Estimates the memory that a file takes once it is parsed.
-fn parsed_size(name: &str, bytes: &[u8]) -> usize {
-    match name {
-        "Chart.yaml" | "Chart.lock" | "requirements.yaml" | "requirements.lock" | "values.yaml"
-        | "values.schema.json" => 8 * bytes.len(),
-        // Each action, operand and field is a node.
-        _ if name.starts_with("templates/") => {
-            let actions = memchr::memmem::find_iter(bytes, b"{{").count();
-            200 * actions + 8 * bytes.len()
-        }
-        _ => 0,
     }
 }
 

@@ -274,3 +274,17 @@ fn ignore_rules(file: &File) -> Result<Vec<IgnoreRule>, Error> {
     });
     rules.collect()
 }
+
+/// Estimates the memory that a file takes once it is parsed.
+pub(super) fn parsed_size(name: &str, bytes: &[u8]) -> usize {
+    match name {
+        "Chart.yaml" | "Chart.lock" | "requirements.yaml" | "requirements.lock" | "values.yaml"
+        | "values.schema.json" => 8 * bytes.len(),
+        // Each action, operand and field is a node.
+        _ if name.starts_with("templates/") => {
+            let actions = memchr::memmem::find_iter(bytes, b"{{").count();
+            200 * actions + 8 * bytes.len()
+        }
+        _ => 0,
+    }
+}

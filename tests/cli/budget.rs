@@ -5,7 +5,7 @@ use super::{Ran, SOUND, folder, seaworthy};
 const POD: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec:\n  hostPID: true\n  containers: [{name: web, image: 'web:1.0.0'}]\n";
 const METADATA: &str = "apiVersion: v2\nname: web\nversion: 1.0.0\n";
 /// Takes about four million steps, and little time.
-const EXPENSIVE: &str = r#"{{ range 4 }}{{ $_ := repeat 16000000 "a" }}{{ end }}"#;
+const EXPENSIVE: &str = r#"{{ $_ := repeat 4000000 "a" }}"#;
 
 /// Checks the files with one thread and with four, which must give the same report.
 fn check(files: &[(impl AsRef<str>, impl AsRef<str>)]) -> Ran {
@@ -28,10 +28,14 @@ fn output(ran: &Ran) -> String {
     format!("{}{}", ran.stdout, ran.stderr)
 }
 
+/// The coverage has one paragraph for each reason, with its files.
 fn is_over_budget(ran: &Ran, file: &str) -> bool {
-    output(ran)
-        .lines()
-        .any(|line| line.contains(file) && line.contains("too large for its share"))
+    let output = output(ran);
+    let mut paragraphs = output.split("\n\n");
+    paragraphs.any(|paragraph| {
+        let files = paragraph.split_once("too large for its share");
+        files.is_some_and(|(_, files)| files.contains(file))
+    })
 }
 
 fn reports_the_pod(ran: &Ran, file: &str) -> bool {

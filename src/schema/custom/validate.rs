@@ -7,7 +7,8 @@ use rustc_hash::FxHashSet;
 use super::lower::{Additional, Checks, EnumValue, Id, JsonType, ListType, Schema, Schemas, word};
 use super::rules;
 use super::value::{
-    describe_choice, near_match, one_of, wrong_count, wrong_number, wrong_text, wrong_type,
+    describe_choice, nameless, near_match, one_of, steps, word_key, wrong_count, wrong_number,
+    wrong_text, wrong_type,
 };
 use crate::budget::Budget;
 use crate::schema::Correction;
@@ -80,21 +81,6 @@ pub(in crate::schema) fn fault_of_default<'t>(
     Some((fault.node, words))
 }
 
-/// Reports an object with neither `name` nor `generateName`.
-fn nameless(root: Node<'_>) -> Option<Fault<'_>> {
-    let metadata = root.get("metadata");
-    let is_named = ["name", "generateName"].into_iter().any(|field| {
-        let name = metadata.and_then(|metadata| metadata.get(field));
-        name.is_some_and(|name| name.kind() != Kind::Scalar || !name.text().is_empty())
-    });
-    let problem = Problem::Missing("name".into());
-    (!is_named).then_some(Fault {
-        node: metadata.unwrap_or(root),
-        correction: None,
-        problem,
-    })
-}
-
 /// A value to validate.
 #[derive(Clone, Copy)]
 struct Place<'t> {
@@ -155,7 +141,11 @@ impl<'s, 't> Validator<'s, 't> {
             return;
         };
         let node = place.node;
-        if self.budget.spend(self.steps(node, schema)).is_err() {
+        if self
+            .budget
+            .spend(steps(self.schemas, node, schema))
+            .is_err()
+        {
             return;
         }
         if node.kind() == Kind::Scalar && placeholder::is_unknown(&node.text()) {
@@ -191,22 +181,6 @@ impl<'s, 't> Validator<'s, 't> {
             self.refuse(node, one_of(allowed));
         }
         self.junctors(place, &schema.checks);
-    }
-
-    /// The work of checking a node, without its children.
-    fn steps(&self, node: Node<'t>, schema: &Schema) -> usize {
-        let checks = &schema.checks;
-        let length = if node.kind() == Kind::Scalar {
-            node.raw().len()
-        } else {
-            0
-        };
-        let searching = match &checks.pattern {
-            Some(pattern) if self.schemas.is_affordable => pattern.size().searching(length),
-            Some(_) => usize::MAX,
-            None => 0,
-        };
-        searching.saturating_add(10 + length / 8 + 4 * (checks.words.len() + checks.required.len()))
     }
 
     fn object(&mut self, place: Place<'t>, schema: &'s Schema) {
@@ -516,10 +490,4 @@ impl<'s, 't> Validator<'s, 't> {
             problem: Problem::Unreadable(words),
         });
     }
-}
-
-/// Returns a comparison key for a scalar; `None` for collections and placeholders.
-fn word_key(node: Node<'_>) -> Option<String> {
-    let is_known = node.kind() == Kind::Scalar && !placeholder::is_unknown(&node.text());
-    is_known.then(|| format!("{:?}", word(node)))
 }

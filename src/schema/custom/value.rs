@@ -4,9 +4,10 @@ use std::borrow::Cow;
 use std::cmp::Ordering;
 
 use super::format::Format;
-use super::lower::{Bound, Checks, EnumValue, Id, JsonType, Schema, Schemas};
+use super::lower::{Bound, Checks, EnumValue, Id, JsonType, Schema, Schemas, word};
 use crate::schema::scalar;
-use crate::value::near;
+use crate::schema::walk::{Fault, Problem};
+use crate::value::{near, placeholder};
 use crate::yaml::{Kind, Node, Scalar};
 
 pub(super) fn wrong_type(
@@ -145,4 +146,41 @@ pub(super) fn near_match<'k>(
 ) -> Option<&'k str> {
     let other_case = known.clone().find(|known| known.eq_ignore_ascii_case(name));
     other_case.or_else(|| near::within(name, known, name.len().div_ceil(4).min(3)))
+}
+
+/// The work of checking a node, without its children.
+pub(super) fn steps(schemas: &Schemas, node: Node<'_>, schema: &Schema) -> usize {
+    let checks = &schema.checks;
+    let length = if node.kind() == Kind::Scalar {
+        node.raw().len()
+    } else {
+        0
+    };
+    let searching = match &checks.pattern {
+        Some(pattern) if schemas.is_affordable => pattern.size().searching(length),
+        Some(_) => usize::MAX,
+        None => 0,
+    };
+    searching.saturating_add(10 + length / 8 + 4 * (checks.words.len() + checks.required.len()))
+}
+
+/// Returns a comparison key for a scalar; `None` for collections and placeholders.
+pub(super) fn word_key(node: Node<'_>) -> Option<String> {
+    let is_known = node.kind() == Kind::Scalar && !placeholder::is_unknown(&node.text());
+    is_known.then(|| format!("{:?}", word(node)))
+}
+
+/// Reports an object with neither `name` nor `generateName`.
+pub(super) fn nameless(root: Node<'_>) -> Option<Fault<'_>> {
+    let metadata = root.get("metadata");
+    let is_named = ["name", "generateName"].into_iter().any(|field| {
+        let name = metadata.and_then(|metadata| metadata.get(field));
+        name.is_some_and(|name| name.kind() != Kind::Scalar || !name.text().is_empty())
+    });
+    let problem = Problem::Missing("name".into());
+    (!is_named).then_some(Fault {
+        node: metadata.unwrap_or(root),
+        correction: None,
+        problem,
+    })
 }
