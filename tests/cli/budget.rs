@@ -216,10 +216,11 @@ fn a_rule_that_cannot_be_bounded_is_refused() {
 
 #[test]
 fn a_pod_with_thousands_of_volumes_is_a_gap_and_its_access_to_the_node_is_reported() {
+    let pod = POD.replace("}]", ", volumeMounts: [{name: node, mountPath: /node}]}]");
     let volumes = repeated("  - {name: v@, emptyDir: {}}\n", 2000);
     let ran = check(&[(
         "a.yaml",
-        format!("{POD}  volumes:\n{volumes}  - {{name: node, hostPath: {{path: /}}}}\n"),
+        format!("{pod}  volumes:\n{volumes}  - {{name: node, hostPath: {{path: /}}}}\n"),
     )]);
     assert!(
         is_over_budget(&ran, "a.yaml") && reports_the_pod(&ran, "a.yaml"),
