@@ -7,6 +7,9 @@ use crate::budget::{Amount, Budget};
 use crate::cel::{Bindings, CompileError, Expression, Scope, Truth, Type};
 use crate::schema::{NEWEST, variables};
 
+/// Upper limit for one target.
+const MAX_STEPS: usize = 100_000;
+
 /// A boolean expression and the parameters that it can use.
 #[derive(Debug)]
 pub(super) struct Condition {
@@ -72,7 +75,15 @@ impl Condition {
         for (name, value) in &self.params {
             bindings.json(name, value, as_written);
         }
-        self.expression.evaluate(&bindings, budget)
+        let own = Budget::of_steps(budget.left().steps.min(MAX_STEPS));
+        let truth = self.expression.evaluate(&bindings, &own);
+        // An evaluation that was cut short leaves a gap, however much the rule has left.
+        let steps = if own.is_exhausted() {
+            usize::MAX
+        } else {
+            own.charged().steps
+        };
+        budget.spend(steps).map_or(Truth::Unknown, |()| truth)
     }
 }
 

@@ -210,7 +210,7 @@ fn by_pattern<'v>(
     // Each search can read the rest of the text, so finding all matches is quadratic at worst.
     if function == "findAll"
         && budget
-            .spend_bytes(text.len().saturating_mul(text.len()) / 256)
+            .spend(text.len().saturating_mul(text.len()) / 256)
             .is_err()
     {
         return Some(Err(EvalError::Unknown));
