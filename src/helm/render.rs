@@ -21,7 +21,7 @@ use crate::yaml::Syntax;
 /// Enough for the deepest nesting that the engine allows, even without optimization. Only the part in use takes memory.
 const STACK_BYTES: usize = 64 << 20;
 /// The work of starting a thread with that stack.
-const THREAD_STEPS: usize = 1000;
+const THREAD_STEPS: usize = 4000;
 /// Upper limit for the errors of one rendering.
 pub(super) const MAX_ERRORS: usize = 50;
 

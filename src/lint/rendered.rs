@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use rayon::prelude::*;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::{Input, Linter};
@@ -278,16 +277,16 @@ impl<'p> Rendered<'p> {
             root.start != Start::Chart && parts.iter().any(|part| part.unit.owner.is_none())
         });
         let tops: FxHashSet<_> = tops.map(|(root, _)| &root.files[0]).collect();
-        let paths = candidates.par_iter().map(|candidate| &candidate.path);
+        let paths = candidates.iter().map(|candidate| &candidate.path);
         let paths = paths.filter(|path| !tops.contains(path) && self.project.is_requested(path));
-        let parts = paths.filter_map(|path| {
-            let (directory, name) = path.rsplit_once('/').unwrap_or(("", path));
-            let file = self.files.get(path)?;
-            let rendering = match file.kind {
-                SourceKind::Kustomization => renderer.kustomization(directory),
-                SourceKind::Chart if name == "Chart.yaml" => renderer.chart(directory),
-                _ => return None,
-            };
+        let is_rendered = |path: &&str| match self.files.get(*path).map(|file| file.kind) {
+            Some(SourceKind::Chart) => path.rsplit('/').next() == Some("Chart.yaml"),
+            kind => kind == Some(SourceKind::Kustomization),
+        };
+        let paths: Vec<_> = paths.map(|path| &**path).filter(is_rendered).collect();
+        let renderings = paths.iter().zip(renderer.each_alone(&paths));
+        let parts = renderings.filter_map(|(path, rendering)| {
+            let file = self.files.get(*path)?;
             Some(Part {
                 unit: Unit {
                     rendering,

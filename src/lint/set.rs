@@ -150,7 +150,8 @@ pub(super) fn lint(
     outcome
         .entries
         .extend(diagnostics::over_budget(over_budget, inputs));
-    outcome.entries
+    outcome
+        .entries
         .extend(linter.enforced.gaps(&set, inputs, &map));
     outcome.secrets = Secrets::of([&set, &written], inputs, &map, &outcome);
     if linter.hashes_lines {

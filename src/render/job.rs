@@ -18,7 +18,7 @@ use crate::yaml;
 pub(super) type Result<T> = std::result::Result<T, Stop>;
 
 /// The steps of a rendering that has no objects.
-const JOB_STEPS: usize = 2000;
+const JOB_STEPS: usize = 10_000;
 
 /// Why a rendering has no objects.
 pub(super) enum Stop {

@@ -183,14 +183,17 @@ impl Renderer<'_> {
     }
 
     /// Renders the chart in a directory with its defaults and with `crds/`, even if it is a dependency or needs values.
-    pub fn chart(&self, directory: &str) -> Arc<Rendering> {
-        self.variant(Variant {
-            directory,
-            values: &[],
-            is_authors: true,
-            expects_values: true,
-            includes_crds: true,
-        }, &Budget::unlimited())
+    pub(super) fn chart(&self, directory: &str, budget: &Budget) -> Arc<Rendering> {
+        self.variant(
+            Variant {
+                directory,
+                values: &[],
+                is_authors: true,
+                expects_values: true,
+                includes_crds: true,
+            },
+            budget,
+        )
     }
 
     fn variant(&self, variant: Variant<'_>, budget: &Budget) -> Arc<Rendering> {

@@ -8,8 +8,8 @@ use rayon::prelude::*;
 use super::local_chart::charts_among;
 use super::shares::{self, Account, Identity, Reserve};
 use super::walk::Walk;
-use super::{Renderer, Repositories, Resource, Unit, paths};
-use crate::budget::Amount;
+use super::{Renderer, Rendering, Repositories, Resource, Unit, paths};
+use crate::budget::{Amount, Budget};
 use crate::helm::Chart;
 use crate::yaml::{Node, Tree};
 
@@ -194,6 +194,22 @@ impl Renderer<'_> {
             .zip(is_root)
             .filter_map(|(root, is_root)| is_root.then_some(root))
             .collect()
+    }
+
+    /// Renders each `Chart.yaml` and kustomization file by itself, without what it deploys. They have equal shares.
+    pub fn each_alone(&self, files: &[&str]) -> Vec<Arc<Rendering>> {
+        let mut reserve = Reserve::new(self.files);
+        let share = reserve.of_input() / files.len();
+        let starts: Vec<_> = files.iter().map(|file| (*file, share)).collect();
+        reserve.render(&starts, |file, account| {
+            let render = |budget: &Budget| match paths::split(file) {
+                (directory, "Chart.yaml") => self.chart(directory, budget),
+                (directory, _) => self.kustomization(directory, budget),
+            };
+            account
+                .pay(Identity::of_file(file), account.share, render)
+                .0
+        })
     }
 
     /// The share of the budget for each seed, followed by that for each chart.

@@ -117,6 +117,11 @@ impl<'f> Reserve<'f> {
         }
     }
 
+    /// The amount for all files that were read so far.
+    pub(super) fn of_input(&self) -> Amount {
+        MINIMUM + Amount::for_input(self.files.bytes_read())
+    }
+
     /// Renders starting points in parallel, each with its share, and again if one of its renderings gets a grant.
     pub(super) fn render<S: Sync, T: Send>(
         &mut self,
@@ -162,7 +167,7 @@ impl<'f> Reserve<'f> {
         if exhausted.is_empty() {
             return has_grant;
         }
-        let half = MINIMUM + Amount::for_input(self.files.bytes_read()) - self.spent / 2;
+        let half = self.of_input() - self.spent / 2;
         let parts = by_file(
             half,
             exhausted.iter().map(|(_, identity, _)| &*identity.file),

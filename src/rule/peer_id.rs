@@ -5,9 +5,11 @@ use super::{RuleFile, embedded};
 /// Whether a rule lists `id` under `peers`, in any letter case. The ID of a built-in rule never counts: it means only that rule.
 #[must_use]
 pub fn has_peer_id(file: &RuleFile, id: &str) -> bool {
-    let canonical = canonical_peer_id(id);
+    // It runs for every rule and selector, and most IDs are not those of Trivy.
+    let canonical = id.starts_with(['A', 'K']).then(|| canonical_peer_id(id));
+    let canonical = canonical.as_deref().unwrap_or(id);
     let mut peers = file.peers.values().flatten();
-    peers.any(|peer| peer.eq_ignore_ascii_case(&canonical)) && !embedded::has(id)
+    peers.any(|peer| peer.eq_ignore_ascii_case(canonical)) && !embedded::has(id)
 }
 
 /// Returns an ID as `peers` spells it. Trivy also writes `KSV-0014` as `AVD-KSV-0014` and `KSV014`.

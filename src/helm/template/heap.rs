@@ -34,6 +34,7 @@ impl Heap {
         Self {
             bump: Bump::new(),
             steps: Cell::new(0),
+            variation: Cell::default(),
             max_steps: budget.left().steps.min(MAX_STEPS),
         }
     }
