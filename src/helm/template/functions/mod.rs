@@ -25,6 +25,9 @@ use super::{
 };
 use crate::value::pattern::{Regex, Size};
 
+/// The size of a pattern, and the result of compiling it.
+type CompiledPattern = (Size, Result<Rc<Regex>, String>);
+
 pub(super) use methods::method;
 pub(super) use time::{duration_text, rfc3339, time_text};
 
@@ -153,7 +156,7 @@ pub(crate) struct Effects {
     pub lacks_api: Cell<bool>,
     /// The seed of the next random placeholder. Reset it for each file, so that one file's placeholders do not depend on another's.
     pub seed: Cell<u64>,
-    regexes: RefCell<FxHashMap<String, (Size, Result<Rc<Regex>, String>)>>,
+    regexes: RefCell<FxHashMap<String, CompiledPattern>>,
 }
 
 /// The arguments of a call. Their number and types match the function's parameters.
