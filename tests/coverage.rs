@@ -173,7 +173,9 @@ fn the_rules_match_the_mapping() {
         for (check, rules) in &mapping[*theirs] {
             let rules = serde_yaml::from_value::<BTreeSet<String>>(rules.clone());
             let Ok(rules) = rules else { continue };
-            let answered = answers[*ours].get(check).cloned().unwrap_or_default();
+            let mut answered = answers[*ours].get(check).cloned().unwrap_or_default();
+            // It has the peers of the three rules that it combines.
+            answered.remove("resources-missing");
             let is_argued = MORE.iter().any(|(peer, id, _)| peer == ours && id == check);
             let is_more = !rules.is_empty() && !answered.is_subset(&rules);
             if !rules.is_subset(&answered) || is_more != is_argued {

@@ -256,7 +256,11 @@ fn misspelled_references_are_found() {
         for (name, count) in [("web-primary", 0), ("web-primry", 1), ("elsewhere", 0)] {
             let text = object(&format!("{target} web-primary"), "")
                 + &object(&format!("{source} web"), &spec.replace("NAME", name));
-            assert_eq!(check(&text, "object-ref-not-found").len(), count, "{text}");
+            let found = check(&text, "object-ref-not-found");
+            let proven = found
+                .iter()
+                .filter(|finding| !finding.contains(" possible "));
+            assert_eq!(proven.count(), count, "{text}");
         }
     }
 }

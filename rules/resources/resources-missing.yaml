@@ -135,7 +135,7 @@ examples:
               - name: web
                 image: registry.example/web:1.4.2
                 resources:
-                  {{- toYaml .Values.web.resources | nindent 6 }}
+                  {{- toYaml .Values.web.resources | nindent 8 }}
   good:
     - |
       # The other rules report what these containers still lack.

@@ -3,7 +3,7 @@
 use super::Linter;
 use super::purpose::Purposes;
 use super::source_map::{MappedText, SourceMap};
-use crate::finding::{Class, FilePurpose, Label, Purpose, Severity, Violation};
+use crate::finding::{Class, Concern, FilePurpose, Label, Purpose, Severity, Violation};
 use crate::helm;
 use crate::manifest::{ObjectSet, pointer_to};
 use crate::render::ChartInfo;
@@ -147,7 +147,10 @@ pub(super) fn purpose(
             first,
         )
     } else {
+        // A test cluster need not be fit for production, but a template that does not work is broken for every user.
         let values = chart.values_file.as_ref().filter(|_| chart.is_authors)?;
+        (rule.file.concern() == Concern::Fitness || text.path(first) == Some(values))
+            .then_some(())?;
         Some(FilePurpose::new(
             Purpose::Sample,
             "only the values of a test cause it",

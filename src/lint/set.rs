@@ -82,30 +82,8 @@ pub(super) fn lint(
         Some(_) => GroupedBy::Alternative,
         None => file_set.grouped_by,
     });
-    let unread = inputs.iter().filter_map(|input| builder.unread(input));
-    let mut outcome = SetResult {
-        findings: unread.collect(),
-        ..SetResult::default()
-    };
+    let mut outcome = lint_sources(linter, (inputs, trees), &set, &policies, &builder);
     let (mut not_evaluated, mut over_budget) = (Vec::new(), Vec::new());
-    let mut revealed = diagnostics::violations(linter, &map);
-    chart_view::adjust(linter, &map, &set, &mut revealed);
-    revealed.extend(chart_view::hardcoded_namespaces(linter, &map, &set));
-    revealed.retain(|(rule, found)| linter.enables(&policies, &set, *rule, found));
-    add_findings(&builder, &set, revealed, &mut outcome);
-    if inputs
-        .iter()
-        .any(|input| input.kind == SourceKind::Consumed)
-    {
-        let consumed = as_written(inputs, trees, &[SourceKind::Consumed]);
-        let wants = |rule, found: &_| linter.enables(&policies, &consumed, rule, found);
-        add_findings(
-            &builder,
-            &consumed,
-            linter.as_written.check(&consumed, &wants),
-            &mut outcome,
-        );
-    }
     let is_unbuilt = file_set.grouped_by == GroupedBy::Unbuilt && !file_set.parts.is_empty();
     let pending = PendingChanges::of(if is_unbuilt { inputs } else { &[] }, rendered.project);
     let mut check_all = |set: &ObjectSet<'_>| {
@@ -159,6 +137,41 @@ pub(super) fn lint(
     }
     outcome.users = users_of(file_set, rendered);
     outcome.together = describe(name, file_set.reason(duplicate.as_ref()), &outcome.entries);
+    outcome
+}
+
+/// Reports what reading and rendering revealed, and checks the inputs of builds as they are written.
+fn lint_sources(
+    linter: &Linter<'_>,
+    (inputs, trees): (&[Input], &[Tree]),
+    set: &ObjectSet<'_>,
+    policies: &SetPolicies<'_>,
+    builder: &FindingBuilder<'_, '_>,
+) -> SetResult {
+    let map = policies.map;
+    let unread = inputs.iter().filter_map(|input| builder.unread(input));
+    let mut outcome = SetResult {
+        findings: unread.collect(),
+        ..SetResult::default()
+    };
+    let mut revealed = diagnostics::violations(linter, map);
+    chart_view::adjust(linter, map, set, &mut revealed);
+    revealed.extend(chart_view::hardcoded_namespaces(linter, map, set));
+    revealed.retain(|(rule, found)| linter.enables(policies, set, *rule, found));
+    add_findings(builder, set, revealed, &mut outcome);
+    if inputs
+        .iter()
+        .any(|input| input.kind == SourceKind::Consumed)
+    {
+        let consumed = as_written(inputs, trees, &[SourceKind::Consumed]);
+        let wants = |rule, found: &_| linter.enables(policies, &consumed, rule, found);
+        add_findings(
+            builder,
+            &consumed,
+            linter.as_written.check(&consumed, &wants),
+            &mut outcome,
+        );
+    }
     outcome
 }
 

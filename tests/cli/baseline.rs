@@ -292,7 +292,7 @@ fn the_configured_path_is_relative_to_the_configuration() {
     };
     check().run().exits(0).says("1 baseline with 1 error");
     check()
-        .args(["--show", "suppressed"])
+        .args(["--show", "baseline"])
         .run()
         .exits(0)
         .says("(suppressed in ../seaworthy-baseline.json:");

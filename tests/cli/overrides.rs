@@ -12,13 +12,13 @@ fn pod(name: &str, namespace: &str, label: &str) -> String {
     )
 }
 
-/// Checks two pods, in `own/` and `other/`, with these overrides.
+/// Checks two pods, in `own/` and `theirs/`, with these overrides.
 fn run(overrides: &str, more: &[&str]) -> Ran {
     let configuration = format!("overrides:\n{overrides}");
     let disk = folder(&[
         ("seaworthy.yaml", &configuration),
         ("own/pod.yaml", &pod("web-1", "shop", "web")),
-        ("other/pod.yaml", &pod("agent", "tools", "agent")),
+        ("theirs/pod.yaml", &pod("agent", "tools", "agent")),
     ]);
     let words = "host-pid,privileged-container,suppression-ineffective";
     let typed = seaworthy().inside(disk.path()).check(["--all"]);
@@ -46,23 +46,23 @@ const OWN: [&str; 3] = [
     "own/pod.yaml:15 error",
 ];
 const VENDOR: [&str; 3] = [
-    "other/pod.yaml:8 error",
-    "other/pod.yaml:12 error",
-    "other/pod.yaml:15 error",
+    "theirs/pod.yaml:8 error",
+    "theirs/pod.yaml:12 error",
+    "theirs/pod.yaml:15 error",
 ];
 
 #[test]
 fn every_override_condition() {
     assert_eq!(found(" []\n"), [OWN, VENDOR].concat());
     for place in [
-        "paths: [other/**]",
-        "paths: ['other']",
-        "paths: [other/*.yaml, nowhere]",
+        "paths: [theirs/**]",
+        "paths: ['theirs']",
+        "paths: [theirs/*.yaml, nowhere]",
         "name: agent",
         "name: [nobody, a*t]",
         "namespace: tools",
         "labels: {app: ag*}",
-        "kind: Pod\n    paths: [other/**]\n    namespace: '*'\n    name: '*'",
+        "kind: Pod\n    paths: [theirs/**]\n    namespace: '*'\n    name: '*'",
     ] {
         let off = format!("  - {place}\n    rules: {{security: off}}\n");
         assert_eq!(found(&off), OWN, "{place}");
@@ -86,7 +86,7 @@ fn a_container_is_not_its_pod() {
 
 #[test]
 fn later_overrides_and_cases_take_precedence() {
-    let levels = "  - paths: [other/**]\n    rules: {security: warning, host-pid: error}\n  - name: agent\n    container: exporter\n    rules: {privileged-container: error}\n";
+    let levels = "  - paths: [theirs/**]\n    rules: {security: warning, host-pid: error}\n  - name: agent\n    container: exporter\n    rules: {privileged-container: error}\n";
     assert_eq!(
         found(levels),
         [
@@ -94,7 +94,7 @@ fn later_overrides_and_cases_take_precedence() {
             OWN[1],
             OWN[2],
             VENDOR[0],
-            "other/pod.yaml:12 warning",
+            "theirs/pod.yaml:12 warning",
             VENDOR[2]
         ]
     );
@@ -102,7 +102,7 @@ fn later_overrides_and_cases_take_precedence() {
 
 #[test]
 fn ignored_findings_keep_their_reason_and_location() {
-    let ignore = "  - paths: [other/**]\n    ignore:\n      - rules: [host-pid, privileged-container]\n        reason: not ours\n        until: 9999-12-31\n";
+    let ignore = "  - paths: [theirs/**]\n    ignore:\n      - rules: [host-pid, privileged-container]\n        reason: not ours\n        until: 9999-12-31\n";
     assert_eq!(found(ignore), OWN);
     run(ignore, &[])
         .exits(1)
@@ -155,7 +155,7 @@ fn ineffective_ignore_entries_are_reported() {
 fn overrides_change_parameters() {
     let allowed = |list: &str| format!("image-registry-not-allowed: {{allowed: [{list}]}}");
     let configuration = format!(
-        "rules: {{{}}}\noverrides:\n  - paths: [other]\n    rules: {{{}}}\n  - paths: [other]\n    container: exporter\n    rules: {{{}}}\n",
+        "rules: {{{}}}\noverrides:\n  - paths: [theirs]\n    rules: {{{}}}\n  - paths: [theirs]\n    container: exporter\n    rules: {{{}}}\n",
         allowed("docker.io"),
         allowed("ghcr.io"),
         allowed("docker.io, quay.io"),
@@ -163,7 +163,7 @@ fn overrides_change_parameters() {
     let disk = folder(&[
         ("seaworthy.yaml", &configuration),
         ("own/pod.yaml", &pod("web-1", "shop", "web")),
-        ("other/pod.yaml", &pod("agent", "tools", "agent")),
+        ("theirs/pod.yaml", &pod("agent", "tools", "agent")),
     ]);
     let typed = seaworthy()
         .inside(disk.path())
@@ -171,7 +171,7 @@ fn overrides_change_parameters() {
     let ran = typed.args(["--select", "image-registry-not-allowed"]).run();
     assert_eq!(
         ran.stdout.trim_end(),
-        "other/pod.yaml:11:14: error image-registry-not-allowed image `docker.io/library/a` is not from an allowed registry"
+        "theirs/pod.yaml:11:14: error image-registry-not-allowed image `docker.io/library/a` is not from an allowed registry"
     );
 }
 
@@ -225,7 +225,7 @@ fn piped_output_is_overridden_by_label() {
     for (place, code) in [
         (chart, 0),
         ("paths: ['**']", 0),
-        ("paths: [other/**]", 1),
+        ("paths: [theirs/**]", 1),
         ("labels: {app: web}", 1),
     ] {
         let configuration = format!(

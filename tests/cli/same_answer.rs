@@ -91,10 +91,8 @@ fn prose_and_names_change_nothing() {
     let is_comparable = |(_, rest): &(String, String)| !rest.starts_with("gitops-");
     let [plain, renamed] = [plain, renamed.collect()]
         .map(|all| all.into_iter().filter(is_comparable).collect::<Findings>());
-    assert_eq!(
-        plain.symmetric_difference(&renamed).collect::<Vec<_>>(),
-        [&(String::new(), String::new()); 0]
-    );
+    let differing: Vec<_> = plain.symmetric_difference(&renamed).collect();
+    assert!(differing.is_empty(), "{differing:#?}");
 }
 
 /// The files of the examples, each example in a directory of its own.

@@ -104,10 +104,7 @@ fn a_finding_points_at_the_value_and_at_the_template() {
         ("t/ci/b-values.yaml", ""),
     ]);
     for path in [".", "t", TEMPLATE, "t/values.yaml"] {
-        repository.finds(
-            &format!("{MUTABLE} {path}"),
-            &["t/values.yaml:1:6: warning"],
-        );
+        repository.finds(&format!("{MUTABLE} {path}"), &["t/values.yaml:1:6: info"]);
     }
     assert!(
         repository
@@ -123,7 +120,11 @@ fn only_ci_values_are_used_without_the_flag() {
         ("t/ci/edge-values.yaml", "tag: latest\n"),
         ("t/values-prod.yaml", "\ntag: main\n"),
     ]);
-    repository.finds(MUTABLE, &["t/ci/edge-values.yaml:1:6: warning"]);
+    let ran = repository.finds(
+        &format!("{MUTABLE} --show sample"),
+        &["t/ci/edge-values.yaml:1:6: info"],
+    );
+    assert!(ran.stdout.contains("only the values of a test cause it"));
     repository.finds(
         &format!("{MUTABLE} --values t/values-prod.yaml"),
         &["t/values-prod.yaml:2:6: warning"],
@@ -189,7 +190,7 @@ fn required_is_an_error_only_with_the_values_of_a_user() {
     ]);
     let ran = repository.finds(
         &format!("{FAILED},image-tag-mutable"),
-        &["t/values.yaml:1:6: warning"],
+        &["t/values.yaml:1:6: info"],
     );
     assert!(ran.stdout.contains("needs values") && ran.code == Some(0));
     repository.finds(
@@ -269,7 +270,7 @@ fn comments_in_templates_and_values_suppress() {
         .finds(&format!("{select},chart-value-unused"), &[]);
     let elsewhere = format!("{{{{/* {comment} */}}}}\n{POD}");
     Repository::with(&[(TEMPLATE, &elsewhere), ("t/values.yaml", "tag: latest\n")])
-        .finds(&select, &["t/values.yaml:1:6: warning"]);
+        .finds(&select, &["t/values.yaml:1:6: info"]);
 }
 
 #[test]
@@ -288,7 +289,7 @@ fn a_missing_dependency_is_a_gap_until_it_is_downloaded() {
         (TEMPLATE, &template),
     ]);
     let select = format!("{FAILED},image-tag-mutable,memory-limit-missing");
-    let ran = repository.finds(&select, &["t/values.yaml:1:6: warning"]);
+    let ran = repository.finds(&select, &["t/values.yaml:1:6: info"]);
     assert!(ran.stdout.contains("`lib` is not downloaded") && ran.code == Some(0));
     repository.write("seaworthy.yaml", "fail-on-gaps: true\n");
     assert_eq!(repository.run("check").code, Some(1));
@@ -385,7 +386,7 @@ fn an_archive_is_checked_by_itself() {
     );
     repository.finds(
         &format!("{MUTABLE} t.tgz"),
-        &["t.tgz/values.yaml:1:6: warning"],
+        &["t.tgz/values.yaml:1:6: info"],
     );
 }
 
@@ -440,7 +441,11 @@ fn a_default_that_users_must_fill_is_not_an_error_but_a_typo_is() {
         (TEMPLATE, &template),
         ("t/values.yaml", "tag: v1\nimage: ''\nuser:\n"),
     ]);
-    repository.finds(select, &["t/values.yaml:1:6: info"]);
+    repository.finds(select, &[]);
+    repository.finds(
+        &format!("{select} --show template"),
+        &["t/values.yaml:1:6: error"],
+    );
     repository.write("t/templates/a.yaml", "a: {{ .Values.user | b64enc }}");
     assert!(
         repository
