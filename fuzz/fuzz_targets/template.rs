@@ -11,10 +11,18 @@ use std::sync::Arc;
 use libfuzzer_sys::fuzz_target;
 use seaworthy_fuzz::{span, yaml};
 
+#[path = "../../src/budget.rs"]
+mod budget;
 #[path = "../../src/helm/mod.rs"]
 mod helm;
-#[path = "../../src/json_schema/values.rs"]
-mod json_schema;
+#[path = "../../src/json_schema"]
+mod json_schema {
+    mod cost;
+    mod nodes;
+    mod values;
+
+    pub use values::ValuesSchema;
+}
 #[path = "../../src/value"]
 mod value {
     pub mod constraint;
@@ -26,6 +34,10 @@ mod value {
     pub mod version;
 
     pub use {constraint::Constraint, semver::SemVer, version::Version};
+
+    pub fn is_digits(text: &str) -> bool {
+        !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+    }
 }
 /// The part of `source` that the renderer uses.
 mod source {
