@@ -108,7 +108,7 @@ fn a_finding_points_at_the_value_and_at_the_template() {
     }
     assert!(
         repository
-            .run(&format!("check --format full {MUTABLE}"))
+            .run(&format!("check --format full --show info {MUTABLE}"))
             .stdout
             .contains("t/templates/pod.yaml:8:")
     );
@@ -307,7 +307,7 @@ fn a_missing_dependency_is_a_gap_until_it_is_downloaded() {
                 &select,
                 &[
                     "t/templates/pod.yaml:7:7: warning",
-                    "t/values.yaml:1:6: warning"
+                    "t/values.yaml:1:6: info"
                 ]
             )
             .code,
@@ -449,7 +449,7 @@ fn a_default_that_users_must_fill_is_not_an_error_but_a_typo_is() {
     repository.write("t/templates/a.yaml", "a: {{ .Values.user | b64enc }}");
     assert!(
         repository
-            .finds(select, &["t/values.yaml:1:6: info"])
+            .finds(select, &[])
             .stdout
             .contains("needs values")
     );
