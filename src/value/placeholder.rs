@@ -90,7 +90,8 @@ pub fn is_action(line: &str) -> bool {
     let actions = ["{{", "{%", "<%", "<#", "</#"];
     let starts = |text: &str| {
         let text = text.trim_start();
-        let is_marked = || text.starts_with('@') && is_marker(text.trim_end());
+        let value = || text.split_once(" #").map_or(text, |(value, _)| value);
+        let is_marked = || text.starts_with('@') && is_marker(value().trim_end());
         actions.iter().any(|action| text.starts_with(action)) || is_marked()
     };
     let line = line.trim_start_matches([' ', '\t', '-']);
