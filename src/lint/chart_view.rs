@@ -212,14 +212,22 @@ fn awaits_value(
         .map(|link| text.written(link.location));
     let is_blank = default
         .is_some_and(|value| matches!(value, "\"\"" | "''") || placeholder::might_be_marker(value));
-    // RFC 2606 reserves these names for examples.
     let is_example_host =
-        *rule.group == *"network" && node.is_some_and(|node| node.raw().contains("example."));
+        *rule.group == *"network" && node.is_some_and(|node| is_example_domain(&node.text()));
     let is_incomplete = chart.expects_values
         && chart.values_file.is_none()
         && (node.is_none() || rule.severity_of(violation) < Severity::Error);
     is_about_value && has_own_values && node.is_some_and(|node| is_left_blank(text, chart, node))
         || chart.is_authors && (is_example_host || is_about_value && (is_blank || is_incomplete))
+}
+
+/// Whether a host is in a domain that RFC 2606 reserves for examples.
+fn is_example_domain(host: &str) -> bool {
+    let mut labels = host.rsplit('.');
+    matches!(
+        (labels.next(), labels.next()),
+        (Some("example"), Some(_)) | (Some("com" | "net" | "org"), Some("example"))
+    )
 }
 
 /// The namespaces that the templates of a chart spell out.
