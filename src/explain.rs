@@ -2,12 +2,12 @@
 
 use std::fmt::Write as _;
 
+use seaworthy_base::value::near::nearest;
+use seaworthy_engine::{CustomRule, Default, Embedded, Example, RuleFile};
+use seaworthy_report::{rule_url, severity_word};
+use seaworthy_rules::embedded::{self};
+use seaworthy_rules::has_peer_id;
 use serde_json::Value;
-
-use crate::report::{rule_url, severity_word};
-use crate::rule::embedded::{self, Embedded};
-use crate::rule::{CustomRule, Default, Example, RuleFile, has_peer_id};
-use crate::value::near::nearest;
 
 /// Returns the Markdown pages for a rule ID, `id/case`, a former ID or another linter's ID.
 ///

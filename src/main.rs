@@ -3,7 +3,9 @@
 
 use std::process::ExitCode;
 
-use seaworthy::cli::{self, Request};
+use seaworthy::cli::{
+    Request, {self},
+};
 use seaworthy::commands;
 
 fn main() -> ExitCode {

@@ -6,10 +6,6 @@
 //! <https://docs.github.com/en/actions/reference/workflows-and-actions/workflow-syntax>.
 
 #![cfg(unix)]
-#![expect(
-    clippy::unwrap_used,
-    reason = "a helper that fails is a test that fails"
-)]
 
 use std::collections::BTreeMap;
 use std::fs;

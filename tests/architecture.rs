@@ -1,8 +1,4 @@
 //! `src/` is layered: a module uses only lower layers and its own children.
-#![expect(
-    clippy::unwrap_used,
-    reason = "a source that cannot be read is a test that fails"
-)]
 
 use std::collections::BTreeMap;
 use std::fs;

@@ -1,16 +1,11 @@
 //! What a change does to the cluster, in repositories that git has made.
-#![expect(
-    clippy::unwrap_used,
-    reason = "a helper that fails is a test that fails"
-)]
 
 use std::fs;
 use std::process::Command;
 
+use seaworthy_testing::{needs_shared, shared};
 use serde_json::Value;
 use tempfile::TempDir;
-
-mod support;
 
 struct Repository(TempDir);
 
@@ -435,10 +430,9 @@ fn a_large_change_fits_into_a_comment() {
 
 /// The recorded verdicts of a real API server. Without optimization, only for the kinds that start with `S`.
 #[test]
+#[needs_shared("updates")]
 fn updates_are_refused_as_by_the_api_server() {
-    let Some(shared) = support::shared("updates") else {
-        return;
-    };
+    let shared = shared("updates");
     let (crds, only) = if cfg!(debug_assertions) {
         ("", "S*")
     } else {

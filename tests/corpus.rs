@@ -1,21 +1,12 @@
 //! On real manifests, every location is correct, and results do not depend on threads or path order.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "a helper that fails is a test that fails"
-)]
-
-mod support;
-
-#[path = "cli/shell.rs"]
-mod shell;
-
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use seaworthy_testing::shell::typed;
+use seaworthy_testing::{needs_shared, shared};
 use serde_json::Value;
-use shell::typed;
 
 /// Returns the full report and standard error.
 fn report(corpus: &Path, jobs: &str, paths: &[PathBuf]) -> String {
@@ -55,10 +46,9 @@ fn top(corpus: &Path) -> Vec<PathBuf> {
 }
 
 #[test]
+#[needs_shared("corpus")]
 fn every_location_is_valid() {
-    let Some(corpus) = support::shared("corpus") else {
-        return;
-    };
+    let corpus = shared("corpus");
     let report: Value = serde_json::from_str(&report(&corpus, "2", &top(&corpus))).unwrap();
     let findings = report["findings"].as_array().unwrap();
     assert!(report["coverage"]["objects"].as_u64().unwrap() > 1_000);
@@ -88,10 +78,9 @@ fn every_location_is_valid() {
 }
 
 #[test]
+#[needs_shared("corpus")]
 fn threads_and_the_order_of_paths_change_nothing() {
-    let Some(corpus) = support::shared("corpus") else {
-        return;
-    };
+    let corpus = shared("corpus");
     let mut paths = top(&corpus);
     let expected = report(&corpus, "1", &paths);
     paths.reverse();
@@ -170,10 +159,9 @@ const OF_FORM: [Edit; 4] = [
 ];
 
 #[test]
+#[needs_shared("corpus")]
 fn a_baseline_survives_reformatting() {
-    let Some(corpus) = support::shared("corpus") else {
-        return;
-    };
+    let corpus = shared("corpus");
     let disk = tempfile::tempdir().unwrap();
     let mut files = Vec::new();
     for project in ["kubernetes-examples", "online-boutique"] {

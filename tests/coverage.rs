@@ -3,21 +3,13 @@
 //!
 //! `SEAWORTHY_WRITE=1 cargo test --test coverage` writes the page.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "a helper that fails is a test that fails"
-)]
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::{env, fs};
 
-use seaworthy::checks;
-use seaworthy::rule::Rule;
+use seaworthy_engine::Rule;
+use seaworthy_testing::{needs_shared, shared};
 use serde::Deserialize;
-
-#[path = "support/mod.rs"]
-mod support;
 
 /// The table entry for one linter or standard.
 #[derive(Deserialize)]
@@ -60,7 +52,7 @@ fn answers(rules: &[Rule]) -> BTreeMap<String, Answers> {
 
 #[test]
 fn the_table_and_the_rules_name_the_same_linters_and_no_check_twice() {
-    let (peers, answers) = (peers(), answers(&checks::rules().unwrap()));
+    let (peers, answers) = (peers(), answers(&seaworthy_rules::rules().unwrap()));
     assert!(peers.keys().eq(answers.keys()), "{:?}", answers.keys());
     for (key, peer) in &peers {
         let answered = &answers[key];
@@ -78,7 +70,7 @@ fn the_table_and_the_rules_name_the_same_linters_and_no_check_twice() {
 
 #[test]
 fn the_page_matches_the_rules() {
-    let page = page(&peers(), &answers(&checks::rules().unwrap()));
+    let page = page(&peers(), &answers(&seaworthy_rules::rules().unwrap()));
     if env::var_os("SEAWORTHY_WRITE").is_some() {
         fs::write("docs/coverage.md", page).unwrap();
         return;
@@ -160,14 +152,13 @@ const MAPPED: &[(&str, &str)] = &[
 ];
 
 #[test]
+#[needs_shared("conformance/mapping.yaml")]
 fn the_rules_match_the_mapping() {
-    let Some(mapping) = support::shared("conformance/mapping.yaml") else {
-        return;
-    };
+    let mapping = shared("conformance/mapping.yaml");
     let mapping = fs::read_to_string(mapping).unwrap();
     let mapping: BTreeMap<String, BTreeMap<String, serde_yaml::Value>> =
         serde_yaml::from_str(&mapping).unwrap();
-    let answers = answers(&checks::rules().unwrap());
+    let answers = answers(&seaworthy_rules::rules().unwrap());
     let (mut wrong, mut seen) = (Vec::new(), 0);
     for (theirs, ours) in MAPPED {
         for (check, rules) in &mapping[*theirs] {

@@ -1,13 +1,11 @@
 //! Custom resources: built-in schemas, their precedence, removed versions, references and pod templates.
-#![expect(clippy::unwrap_used, reason = "a failed setup is a failed test")]
-
-mod support;
 
 use std::fs;
 use std::process::Command;
 
-use seaworthy::schema::{CustomKinds, Fault, NEWEST, Operator, OperatorKind, lifecycles};
-use seaworthy::yaml::{Syntax, Tree};
+use seaworthy_api::{CustomKinds, Fault, NEWEST, Operator, OperatorKind, lifecycles};
+use seaworthy_testing::{needs_shared, shared};
+use seaworthy_yaml::{Syntax, Tree};
 use serde_json::Value;
 
 /// Returns each finding as `rule severity confidence server pointer`, and standard error.
@@ -296,7 +294,7 @@ fn an_override_of_the_operators_pod_is_not_a_workload() {
 
 #[test]
 fn tables_are_small_documented_and_consistent() {
-    let files = fs::read_dir("schemas/operators").unwrap();
+    let files = fs::read_dir("crates/api/schemas/operators").unwrap();
     let bytes: u64 = files.map(|it| it.unwrap().metadata().unwrap().len()).sum();
     assert!(bytes < 4_000_000, "{bytes} bytes");
     let page = fs::read_to_string("docs/custom-resources.md").unwrap();
@@ -317,13 +315,10 @@ fn tables_are_small_documented_and_consistent() {
 
 /// Corrupts Rook's examples in several ways, and compares the built-in table with the CRDs that it was made from.
 #[test]
+#[needs_shared("custom-kinds")]
+#[needs_shared("corpus")]
 fn a_table_finds_the_same_faults_as_its_crds() {
-    let (Some(path), Some(examples)) = (
-        support::shared("custom-kinds/crds/rook.yaml"),
-        support::shared("corpus/rook"),
-    ) else {
-        return;
-    };
+    let (path, examples) = (shared("custom-kinds/crds/rook.yaml"), shared("corpus/rook"));
     let (mut tree, mut crds, mut count) = (Tree::default(), CustomKinds::default(), 0);
     let text = fs::read_to_string(path)
         .unwrap()

@@ -3,11 +3,6 @@
 //! Reruns every `console` block in `README.md` and `docs/`, and redraws the README's picture. `SEAWORTHY_WRITE=1`
 //! updates the files instead of failing.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "a helper that fails is a test that fails"
-)]
-
 use std::ffi::OsString;
 use std::fs;
 use std::path::PathBuf;
@@ -15,8 +10,7 @@ use std::path::PathBuf;
 use assert_cmd::Command;
 
 #[cfg(unix)]
-#[path = "cli/shell.rs"]
-mod shell;
+use seaworthy_testing::shell;
 
 fn pages() -> Vec<PathBuf> {
     let mut pages = vec![PathBuf::from("README.md"), PathBuf::from("CONTRIBUTING.md")];
@@ -237,7 +231,8 @@ mod real_output {
     use std::path::Path;
     use std::{env, fs};
 
-    use crate::{pages, shell};
+    use super::pages;
+    use seaworthy_testing::shell;
 
     #[test]
     fn console_blocks_show_real_output() {

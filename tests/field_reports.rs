@@ -7,7 +7,9 @@
     reason = "a helper that fails is a test that fails"
 )]
 
-use std::fs::{self, File};
+use std::fs::{
+    File, {self},
+};
 use std::path::Path;
 use std::process::{Command, ExitCode};
 

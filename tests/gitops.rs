@@ -5,16 +5,11 @@
 //! ```text
 //! seaworthy render {dir}/{render} --root {dir} --cluster {cluster} --controller {options} --repository https://git.example/other.git=other-repo
 //! ```
-#![expect(
-    clippy::unwrap_used,
-    reason = "a helper that fails is a test that fails"
-)]
-
-mod support;
 
 use std::fs;
 use std::process::Command;
 
+use seaworthy_testing::{needs_shared, shared};
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -31,10 +26,9 @@ const SETTINGS: [&str; 8] = [
 ];
 
 #[test]
+#[needs_shared("gitops/cases.jsonl")]
 fn renders_what_the_controllers_render() {
-    let Some(path) = support::shared("gitops/cases.jsonl") else {
-        return;
-    };
+    let path = shared("gitops/cases.jsonl");
     let cases = fs::read_to_string(path).unwrap();
     let cases = cases
         .lines()

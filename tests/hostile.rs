@@ -16,21 +16,21 @@
 )]
 
 #[cfg(target_os = "linux")]
-mod support;
-
 #[cfg(target_os = "linux")]
-#[path = "cli/shell.rs"]
-mod shell;
-
 #[cfg(target_os = "linux")]
 fn main() {
     linux::main();
 }
 
 #[cfg(not(target_os = "linux"))]
-#[expect(clippy::print_stderr, reason = "says that it skips")]
 fn main() {
-    eprintln!("skipped: the hostile inputs need Linux");
+    libtest_mimic::run(&libtest_mimic::Arguments::from_args(), ignored("Linux")).exit();
+}
+
+/// Stands for all inputs on a machine that cannot run them.
+fn ignored(need: &str) -> Vec<libtest_mimic::Trial> {
+    let trial = libtest_mimic::Trial::test(format!("the hostile inputs need {need}"), || Ok(()));
+    vec![trial.with_ignored_flag(true)]
 }
 
 #[cfg(target_os = "linux")]
@@ -44,8 +44,7 @@ mod linux {
     use serde_json::Value;
     use tempfile::TempDir;
 
-    use crate::shell::{Ran, typed};
-    use crate::support;
+    use seaworthy_testing::shell::{Ran, typed};
 
     /// Definite syntax errors, with the line where each begins.
     const PLACES: &[(&str, u64)] = &[
@@ -66,30 +65,25 @@ mod linux {
         let arguments = Arguments::from_args();
         // Kept until the last trial is over.
         let disk = if arguments.list { None } else { generate() };
-        let trials = disk
-            .as_ref()
-            .map_or_else(Vec::new, |disk| trials(disk.path()));
+        let trials = disk.as_ref().map_or_else(
+            || super::ignored("../shared and python3"),
+            |disk| trials(disk.path()),
+        );
         let conclusion = libtest_mimic::run(&arguments, trials);
         drop(disk);
         conclusion.exit();
     }
 
     /// Writes all inputs; nothing where the generator or Python is absent.
-    #[expect(clippy::print_stderr, reason = "says that it skips")]
     fn generate() -> Option<TempDir> {
-        let generator = support::shared("hostile/gen_hostile.py")?;
+        let generator = seaworthy_testing::find_shared("hostile/gen_hostile.py")?;
         let disk = tempfile::tempdir().expect("a folder for the inputs");
         let status = Command::new("python3")
             .arg(generator)
             .arg(disk.path().join("cases"))
             .status();
-        match status {
-            Ok(status) if status.success() => Some(disk),
-            other => {
-                eprintln!("skipped: python3: {other:?}");
-                None
-            }
-        }
+        assert!(status.ok()?.success(), "the generator failed");
+        Some(disk)
     }
 
     fn trials(disk: &Path) -> Vec<Trial> {

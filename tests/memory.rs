@@ -2,16 +2,16 @@
 //!
 //! This is the only test of its program, because it counts the memory of all threads.
 
-#[expect(dead_code, reason = "only the total is measured here")]
-#[path = "oracle/heap.rs"]
-mod heap;
-
 use std::fs;
 
-use seaworthy::checks;
 use seaworthy::config::Selection;
-use seaworthy::lint::{self, Linter};
-use seaworthy::source::{self, Excludes};
+use seaworthy::lint::{
+    Linter, {self},
+};
+use seaworthy_project::source::{
+    Excludes, {self},
+};
+use seaworthy_testing::heap;
 
 const POD: &str = "apiVersion: v1
 kind: Pod
@@ -81,7 +81,7 @@ fn run(round: usize) {
         fs::create_dir_all(path.with_file_name("")).expect("the directory is created");
         fs::write(path, text.replace("ROUND", &round.to_string())).expect("the file is written");
     }
-    let rules = checks::rules().expect("every rule loads");
+    let rules = seaworthy_rules::rules().expect("every rule loads");
     let all = Selection::new(&rules, &["all".to_owned()], &[]).expect("`all` is a selector");
     let discovery = source::discover(&[project.path().into()], &Excludes::default(), None);
     let report = Linter::new(&rules, &all).lint(&discovery.expect("the project exists"), &|_| ());
@@ -93,3 +93,6 @@ fn run(round: usize) {
         );
     }
 }
+
+#[global_allocator]
+static ALLOCATOR: seaworthy_testing::heap::Counting = seaworthy_testing::heap::Counting;

@@ -1,20 +1,13 @@
 //! Adding a rule is adding its file: a copy of the project gets one, and the program built from it knows it.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "a helper that fails is a test that fails"
-)]
-
 use std::collections::BTreeMap;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
-#[path = "cli/shell.rs"]
-mod shell;
-
-use shell::typed;
+use seaworthy_testing::shell;
+use seaworthy_testing::shell::typed;
 
 const RULE: &str = r#"
 summary: A container starts late

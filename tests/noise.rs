@@ -3,26 +3,21 @@
 //! The manifests are kept outside the project, and the test is skipped without them. `SEAWORTHY_WRITE=1` writes the
 //! counts to `docs/noise.md`.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "a helper that fails is a test that fails"
-)]
-
-mod support;
-
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::{env, fs};
 
-use seaworthy::checks;
 use seaworthy::config::Selection;
-use seaworthy::finding::{Report, Severity};
 use seaworthy::lint::{Input, Linter};
-use seaworthy::report::{self, Format, View, shown};
-use seaworthy::rule::Rule;
-use seaworthy::source::{self, Excludes, SourceKind};
+use seaworthy_base::finding::{Report, Severity};
+use seaworthy_engine::Rule;
+use seaworthy_project::source::{
+    Excludes, SourceKind, {self},
+};
+use seaworthy_report::{Format, View, shown};
+use seaworthy_testing::{needs_shared, shared};
 
 const PAGE: &str = "docs/noise.md";
 
@@ -50,13 +45,11 @@ struct Row {
 }
 
 #[test]
+#[needs_shared("corpus")]
+#[needs_shared("helm")]
 fn charts_with_default_values_have_few_findings() {
-    let (Some(corpus), Some(charts)) =
-        (support::shared("corpus"), support::shared("helm/expected"))
-    else {
-        return;
-    };
-    let rules = checks::rules().unwrap();
+    let (corpus, charts) = (shared("corpus"), shared("helm/expected"));
+    let rules = seaworthy_rules::rules().unwrap();
     let selection = Selection::default_of(&rules);
     let linter = Linter::new(&rules, &selection);
     let mut rows = BTreeMap::new();
@@ -118,7 +111,7 @@ fn input(path: &Path) -> Input {
         path: Arc::from("chart.yaml"),
         kind: SourceKind::Manifest,
         purpose: Default::default(),
-        syntax: seaworthy::yaml::Syntax::Yaml,
+        syntax: seaworthy_yaml::Syntax::Yaml,
         text: Ok(fs::read_to_string(path).unwrap().into()),
     }
 }
@@ -126,14 +119,14 @@ fn input(path: &Path) -> Input {
 /// Returns the default output: one line per error or warning.
 fn concise(report: &Report) -> String {
     let mut text = Vec::new();
-    report::write(Format::Concise, report, &View::default(), &mut text).unwrap();
+    seaworthy_report::write(Format::Concise, report, &View::default(), &mut text).unwrap();
     String::from_utf8(text).unwrap()
 }
 
 /// Returns errors and warnings by rule, and adds `info` counts to the rows.
 fn counts(report: &Report, rows: &mut BTreeMap<String, Row>) -> BTreeMap<String, usize> {
     let view = View {
-        show: vec![report::Show::Info],
+        show: vec![seaworthy_report::Show::Info],
         ..View::default()
     };
     let mut counts = BTreeMap::new();
@@ -179,7 +172,7 @@ fn page(rows: &BTreeMap<String, Row>, rules: &[Rule], charts: usize) -> String {
         )
         .unwrap();
     }
-    let is_on = |rule: &&Rule| rule.file.default == seaworthy::rule::Default::On;
+    let is_on = |rule: &&Rule| rule.file.default == seaworthy_engine::Default::On;
     let quiet = rules
         .iter()
         .filter(is_on)

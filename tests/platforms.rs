@@ -1,19 +1,11 @@
 //! Checks the platforms in `fixtures/platforms`. The good ones have no findings, and the bad one violates every
 //! applicable rule.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "a helper that fails is a test that fails"
-)]
-
-#[path = "cli/shell.rs"]
-mod shell;
-
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use seaworthy_testing::shell::{Ran, typed};
 use serde_json::Value;
-use shell::{Ran, typed};
 
 /// The groups of rules that are about platforms.
 const GROUPS: &[&str] = &[
@@ -129,9 +121,9 @@ fn the_bad_platform_breaks_every_rule_of_the_groups() {
     let broken: BTreeSet<_> = findings
         .map(|finding| finding["rule"].as_str().unwrap())
         .collect();
-    let rules = seaworthy::checks::rules().unwrap();
+    let rules = seaworthy_rules::rules().unwrap();
     let wanted = rules.iter().filter(|rule| {
-        let is_on = rule.file.default == seaworthy::rule::Default::On;
+        let is_on = rule.file.default == seaworthy_engine::Default::On;
         is_on && GROUPS.contains(&&*rule.group)
     });
     let kept: Vec<_> = wanted

@@ -1,21 +1,15 @@
 //! Compares the `pss-baseline` and `pss-restricted` profiles with Pod Security Admission. `oracle/pod-security/main.go`
 //! recorded its results in `verdicts.tsv`.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "a helper that fails is a test that fails"
-)]
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use seaworthy::checks;
 use seaworthy::config::{Configuration, Options, Policy};
 use seaworthy::lint::{Input, Linter};
-use seaworthy::manifest::Cluster;
-use seaworthy::rule::Rule;
-use seaworthy::source::SourceKind;
-use seaworthy::value::Version;
+use seaworthy_base::value::Version;
+use seaworthy_engine::Rule;
+use seaworthy_model::Cluster;
+use seaworthy_project::source::SourceKind;
 
 const VERDICTS: &str = include_str!("oracle/pod-security/verdicts.tsv");
 
@@ -75,7 +69,7 @@ fn cases() -> Vec<Case> {
 fn the_profiles_match_pod_security_admission() {
     let cases = cases();
     assert!(cases.len() > 300, "{} pods", cases.len());
-    let rules = checks::rules().unwrap();
+    let rules = seaworthy_rules::rules().unwrap();
     let mut judged = 0;
     let mut wrong = Vec::new();
     for level in ["baseline", "restricted"] {
@@ -125,7 +119,7 @@ fn found(rules: &[Rule], cases: &[Case], level: &str, minor: u8) -> Vec<BTreeSet
         path: Arc::from(index.to_string()),
         kind: SourceKind::Manifest,
         purpose: Default::default(),
-        syntax: seaworthy::yaml::Syntax::Json,
+        syntax: seaworthy_yaml::Syntax::Json,
         text: Ok(case.pod.into()),
     });
     let mut found = vec![BTreeSet::new(); cases.len()];

@@ -1,18 +1,13 @@
 //! Platforms with an in-cluster registry: their findings, and the path from each image to the registry.
-#![expect(
-    clippy::unwrap_used,
-    reason = "a platform that cannot be read is a test that fails"
-)]
 
 use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 
-use seaworthy::checks;
 use seaworthy::config::Selection;
-use seaworthy::finding::{Finding, Report, ResolvedLocation};
 use seaworthy::lint::{Input, Linter};
-use seaworthy::source::SourceKind;
+use seaworthy_base::finding::{Finding, Report, ResolvedLocation};
+use seaworthy_project::source::SourceKind;
 
 const RULES: &[&str] = &["registry", "readiness-probe-missing"];
 
@@ -37,10 +32,10 @@ fn lint_texts(texts: Vec<(String, String)>) -> Report {
         path: Arc::from(path),
         kind: SourceKind::Manifest,
         purpose: Default::default(),
-        syntax: seaworthy::yaml::Syntax::Yaml,
+        syntax: seaworthy_yaml::Syntax::Yaml,
         text: Ok(text.into()),
     });
-    let rules = checks::rules().unwrap();
+    let rules = seaworthy_rules::rules().unwrap();
     let wanted: Vec<_> = RULES.iter().map(|rule| (*rule).to_owned()).collect();
     let selection = Selection::new(&rules, &wanted, &[]).unwrap();
     Linter::new(&rules, &selection).lint_texts(inputs.collect())

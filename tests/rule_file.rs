@@ -2,30 +2,11 @@
 //!
 //! `SEAWORTHY_WRITE=1 cargo test --test rule_file` updates it.
 
-#![expect(
-    dead_code,
-    unreachable_pub,
-    reason = "only the rule format is used here"
-)]
-#![expect(
-    clippy::unwrap_used,
-    reason = "a helper that fails is a test that fails"
-)]
-
 use std::fs;
 use std::path::PathBuf;
 
-use file::RuleFile;
-use seaworthy::span;
+use seaworthy_engine::RuleFile;
 use serde_json::{Value, json};
-
-// The types derive their schema only under `cfg(test)`, so that the program does not depend on `schemars`.
-#[path = "../src/rule/file.rs"]
-mod file;
-#[path = "../src/finding.rs"]
-mod finding;
-#[path = "../src/manifest/role.rs"]
-mod manifest;
 
 fn schema() -> Value {
     let generator = schemars::generate::SchemaSettings::draft07().into_generator();
@@ -34,7 +15,7 @@ fn schema() -> Value {
     schema
 }
 
-const COMMITTED: &str = "seaworthy-rule.schema.json";
+const COMMITTED: &str = "docs/seaworthy-rule.schema.json";
 
 #[test]
 fn the_schema_is_the_committed_one() {
@@ -56,6 +37,10 @@ fn files(folder: &str) -> Vec<PathBuf> {
         .flat_map(|path| match path.is_dir() {
             true => files(path.to_str().unwrap()),
             false => vec![path],
+        })
+        .filter(|path| {
+            path.extension()
+                .is_some_and(|extension| extension == "yaml")
         })
         .collect()
 }
@@ -125,7 +110,8 @@ fn every_built_in_rule_has_a_version_and_an_explanation() {
 
 #[test]
 fn built_in_rules_keep_the_order_of_their_cases() {
-    use seaworthy::rule::{Cases, embedded};
+    use seaworthy_engine::Cases;
+    use seaworthy_rules::embedded;
     let names = |cases: Cases| Vec::from_iter(cases.0.into_iter().map(|case| case.0));
     for rule in embedded::all().unwrap() {
         let written = embedded::whole(&rule.id).unwrap();

@@ -7,14 +7,16 @@ use std::fs;
 use std::path::Path;
 
 use libtest_mimic::{Arguments, Failed, Trial};
-use seaworthy::checks;
 use seaworthy::lint::run_example;
-use seaworthy::rule::{Example, Rule, embedded};
+use seaworthy_engine::{Example, Rule};
+use seaworthy_rules::embedded;
+use seaworthy_testing::shared;
+use walkdir::WalkDir;
 
-mod support;
+const CATALOGUE: &str = "catalogue/index.yaml";
 
 fn main() {
-    let rules: &'static [Rule] = checks::rules().expect("every rule loads").leak();
+    let rules: &'static [Rule] = seaworthy_rules::rules().expect("every rule loads").leak();
     let mut trials: Vec<_> = rules.iter().flat_map(trials_of).collect();
     trials.push(Trial::test(
         "every rule has two examples of each kind",
@@ -23,9 +25,12 @@ fn main() {
     trials.push(Trial::test("every file is a rule", || {
         every_file_is_a_rule(rules)
     }));
-    trials.push(Trial::test("rules are what the catalogue says", || {
-        as_in_the_catalogue(rules)
-    }));
+    trials.push(
+        Trial::test("rules are what the catalogue says", || {
+            as_in_the_catalogue(rules)
+        })
+        .with_ignored_flag(seaworthy_testing::find_shared(CATALOGUE).is_none()),
+    );
     libtest_mimic::run(&Arguments::from_args(), trials).exit();
 }
 
@@ -64,17 +69,14 @@ fn every_rule_has_two_of_each(rules: &[Rule]) -> Result<(), Failed> {
 }
 
 fn every_file_is_a_rule(rules: &[Rule]) -> Result<(), Failed> {
-    for group in fs::read_dir("rules")? {
-        for file in fs::read_dir(group?.path())? {
-            let path = file?.path();
-            let name = path
-                .file_stem()
-                .unwrap_or_default()
-                .to_string_lossy()
-                .into_owned();
-            if rules.iter().all(|rule| *rule.id != *name) {
-                return Err(format!("{} was not built in", path.display()).into());
-            }
+    for file in WalkDir::new("rules") {
+        let file = file?;
+        let name = file.file_name().to_string_lossy();
+        if let Some(id) = name.strip_suffix(".yaml")
+            && rules.iter().all(|rule| *rule.id != *id)
+        {
+            let path = file.path().display();
+            return Err(format!("{path} is not built in; move it to `rules/<group>/`").into());
         }
     }
     Ok(())
@@ -136,9 +138,7 @@ const ADVICE: &[&str] = &[
 
 /// Id, group, severity and default of every rule are decided in one list.
 fn as_in_the_catalogue(rules: &[Rule]) -> Result<(), Failed> {
-    let Some(path) = support::shared("catalogue/index.yaml") else {
-        return Ok(());
-    };
+    let path = shared(CATALOGUE);
     let index = index(&path)?;
     let mut wrong = Vec::new();
     // Other linters neither compare commits nor build kustomizations.
@@ -161,7 +161,7 @@ fn as_in_the_catalogue(rules: &[Rule]) -> Result<(), Failed> {
             continue;
         };
         let severity = format!("{:?}", rule.file.severity).to_lowercase();
-        let default = if rule.file.default == seaworthy::rule::Default::On {
+        let default = if rule.file.default == seaworthy_engine::Default::On {
             "on"
         } else {
             "opt-in"

@@ -2,20 +2,15 @@
 //!
 //! They are written into the directory that `SEAWORTHY_SITE` names, below `target/` without it; `.ci/site` makes HTML of them.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "a helper that fails is a test that fails"
-)]
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use seaworthy::explain::pages_of;
-use seaworthy::finding::Severity;
-use seaworthy::rule::Default;
-use seaworthy::rule::embedded::{self, Embedded};
+use seaworthy_base::finding::Severity;
+use seaworthy_engine::{Default, Embedded};
+use seaworthy_rules::embedded::{self};
 
 /// The handwritten pages by heading, in reading order. Unlisted pages follow them.
 const CHAPTERS: &[(&str, &[(&str, &str)])] = &[

@@ -1,21 +1,13 @@
 //! A survey lists every finding, escapes manifest text, and claims no more than it checked.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "a helper that fails is a test that fails"
-)]
-
-#[path = "cli/shell.rs"]
-mod shell;
-
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
 use roxmltree::{Document, Node, ParsingOptions};
+use seaworthy_testing::shell::{Ran, typed};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
-use shell::{Ran, typed};
 
 /// Returns the output of a command in the project's directory.
 fn survey(args: &[&str]) -> Ran {
@@ -128,7 +120,7 @@ fn the_policy_allows_only_the_pages_own_style() {
     assert!(policy.starts_with("default-src 'none';"), "{policy}");
     assert!(!policy.contains("unsafe"), "{policy}");
     let hash = policy.split_once("'sha256-").unwrap().1;
-    let hash = seaworthy::yaml::base64(hash.split_once('\'').unwrap().0).unwrap();
+    let hash = seaworthy_yaml::base64(hash.split_once('\'').unwrap().0).unwrap();
     assert_eq!(hash, Sha256::digest(style.as_bytes()).to_vec());
 }
 

@@ -2,15 +2,10 @@
 //!
 //! Messages are read from the carets in each rule's examples. `tests/rules.rs` proves that the rules print exactly these.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "a helper that fails is a test that fails"
-)]
-
 use std::fs;
 use std::sync::LazyLock;
 
-use seaworthy::rule::example;
+use seaworthy_engine::example;
 use serde_yaml::Value;
 use walkdir::WalkDir;
 

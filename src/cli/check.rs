@@ -3,14 +3,16 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use seaworthy_base::finding::Applicability;
+use seaworthy_base::value::version;
+use seaworthy_project::source::{SchemaLocation, Since};
+use seaworthy_report::{Format, Show};
 
 use super::RuleSource;
-use crate::config::{self, Color, FailOn};
-use crate::finding::Applicability;
-use crate::report::{Format, Show};
-use crate::schema::Location;
-use crate::source::Since;
-use crate::value::version;
+use super::choices::choice;
+use crate::config::{
+    Color, FailOn, {self},
+};
 
 /// The last lines of `check --help`.
 pub(super) const AFTER_CHECK: &str = "Exit codes: 0 = no findings at or above `--fail-on`, 1 = findings, or nothing to check in the given paths, 2 = seaworthy could not run";
@@ -68,11 +70,11 @@ pub(super) struct Check {
     diff_base: Option<String>,
 
     /// Exit with code 1 if a finding has this severity or higher [default: error; warning with `--since` or `--diff-base`].
-    #[arg(long, value_enum, value_name = "SEVERITY")]
+    #[arg(long, value_parser = choice::<FailOn>(), value_name = "SEVERITY")]
     fail_on: Option<FailOn>,
 
     /// Also write advice, the findings that are hidden for a reason, or the coverage.
-    #[arg(long, value_enum, value_name = "WHAT", value_delimiter = ',')]
+    #[arg(long, value_parser = choice::<Show>(), value_name = "WHAT", value_delimiter = ',')]
     show: Vec<Show>,
 
     /// Ignore suppressions written for other linters.
@@ -107,8 +109,8 @@ pub(super) struct Check {
     values: Vec<PathBuf>,
 
     /// Render charts as this major version of Helm does.
-    #[arg(long, value_name = "MAJOR", default_value = "4", value_enum)]
-    helm_version: crate::helm::HelmVersion,
+    #[arg(long, value_name = "MAJOR", default_value = "4", value_parser = choice::<seaworthy_helm::HelmVersion>())]
+    helm_version: seaworthy_helm::HelmVersion,
 
     /// Suppress the findings listed in this baseline file [default: `baseline` in the configuration, or
     /// `seaworthy-baseline.json`].
@@ -137,7 +139,7 @@ pub(super) struct RunFlags {
 
     /// Load CRDs or JSON Schemas from a file, a directory, or a kubeconform template such as `{{.ResourceKind}}.json`.
     #[arg(long, value_name = "PATH")]
-    schema_location: Vec<Location>,
+    schema_location: Vec<SchemaLocation>,
 
     /// Skip paths that match this glob.
     #[arg(long, value_name = "GLOB")]
@@ -155,7 +157,7 @@ pub(super) struct RunFlags {
     jobs: usize,
 
     /// When to use color.
-    #[arg(long, value_enum, value_name = "WHEN", default_value_t = Color::Auto)]
+    #[arg(long, value_parser = choice::<Color>(), value_name = "WHEN", default_value = "auto")]
     color: Color,
 
     /// Hide the progress bar.

@@ -1,25 +1,35 @@
 //! The values of flags that take one word from a list.
 
-use clap::ValueEnum;
-use clap::builder::PossibleValue;
+use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use seaworthy_base::finding::{Purpose, Reason, Severity};
+use seaworthy_helm::HelmVersion;
+use seaworthy_report::Show;
 
 use crate::config::{Color, FailOn, Listing, Page};
-use crate::finding::{Purpose, Reason, Severity};
-use crate::helm::HelmVersion;
-use crate::report::Show;
 use crate::survey;
 
-/// Implements [`ValueEnum`] for types of lower layers, which do not use clap. Each row is a word, its value and optional help.
+/// A type that a flag selects by a word. clap's `ValueEnum` cannot be implemented for the types of other packages.
+pub(super) trait Choices: Clone + Send + Sync + 'static {
+    /// Each word with its value.
+    fn choices() -> Vec<(PossibleValue, Self)>;
+}
+
+/// The `value_parser` of such a flag.
+pub(super) fn choice<T: Choices>() -> impl TypedValueParser<Value = T> {
+    let words = T::choices().into_iter().map(|(word, _)| word);
+    PossibleValuesParser::new(words).try_map(|given| {
+        let mut choices = T::choices().into_iter();
+        let value = choices.find_map(|(word, value)| word.matches(&given, false).then_some(value));
+        value.ok_or("unknown value")
+    })
+}
+
+/// Implements [`Choices`]. Each row is a word, its value and optional help.
 macro_rules! choices {
     ($($type:ty { $($word:literal => $value:expr $(, $help:literal)?;)* })*) => {$(
-        impl ValueEnum for $type {
-            fn value_variants<'a>() -> &'a [Self] {
-                &[$($value),*]
-            }
-
-            fn to_possible_value(&self) -> Option<PossibleValue> {
-                let rows = [$(($value, PossibleValue::new($word)$(.help($help))?)),*];
-                rows.into_iter().find_map(|(value, word)| (value == *self).then_some(word))
+        impl Choices for $type {
+            fn choices() -> Vec<(PossibleValue, Self)> {
+                vec![$((PossibleValue::new($word)$(.help($help))?, $value)),*]
             }
         }
     )*};

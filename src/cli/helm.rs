@@ -3,9 +3,10 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use seaworthy_helm::{HelmVersion, Release, SetKind};
 
+use super::choices::choice;
 use crate::config::ValuesArgument;
-use crate::helm::{HelmVersion, Release, SetKind};
 
 #[derive(Debug, Args)]
 #[command(next_help_heading = "Helm")]
@@ -75,7 +76,7 @@ pub(super) struct HelmFlags {
     skip_schema_validation: bool,
 
     /// Render as this major version of Helm does
-    #[arg(long, value_name = "MAJOR", default_value = "4", value_enum)]
+    #[arg(long, value_name = "MAJOR", default_value = "4", value_parser = choice::<HelmVersion>())]
     helm_version: HelmVersion,
 }
 

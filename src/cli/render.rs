@@ -3,9 +3,9 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use seaworthy_project::render::Settings;
 
 use crate::config::RenderOptions;
-use crate::render::Settings;
 
 pub(super) const AFTER_RENDER: &str =
     "Exit codes: 0 = rendered, 1 = the real tool would refuse it or a part is missing, 2 = error";
@@ -82,6 +82,6 @@ fn repository(text: &str) -> Result<(String, String), &'static str> {
     let (url, directory) = text.rsplit_once('=').ok_or("expected URL=DIR")?;
     Ok((
         url.to_owned(),
-        crate::value::path::clean(directory)[1..].to_owned(),
+        seaworthy_base::value::path::clean(directory)[1..].to_owned(),
     ))
 }

@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use seaworthy_helm::{RemoteChart, shell_quoted};
+
 use super::run::Run;
 use super::{Error, print, terminal};
 use crate::config::Options;
-use crate::helm::{RemoteChart, shell_quoted};
 
 /// Prints one command for each chart that is not downloaded yet. It never runs them.
 ///

@@ -2,14 +2,19 @@
 
 use std::io::Write;
 
+use seaworthy_base::finding::{Finding, Outcome, Problem, Report, Severity};
+use seaworthy_project::source::{
+    Discovery, resolved, {self},
+};
+use seaworthy_report::{Format, View};
+
 use super::output::write;
 use super::run::{Run, nothing_linted};
-use super::terminal::{self, Progress};
+use super::terminal::{
+    Progress, {self},
+};
 use super::{CLEAN, Error, FOUND, cannot_write, fail, fix, since};
 use crate::config::{Baseline, Configuration, Options, Output};
-use crate::finding::{Finding, Outcome, Problem, Report, Severity};
-use crate::report::{self, Format, View};
-use crate::source::{self, Discovery, resolved};
 
 /// Runs the command and returns the exit code.
 pub fn check(options: &Options) -> Result<u8, Error> {
@@ -18,7 +23,7 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     let baseline = baseline(options, &run.configuration)?;
     let (configuration, discovery) = (&run.configuration, &run.discovery);
     let is_sarif = |output: &Output| output.format == Format::Sarif;
-    let cache = crate::render::RenderCache::default();
+    let cache = seaworthy_project::render::RenderCache::default();
     let accepted = baseline.as_ref().filter(|_| !options.write_baseline);
     let linter = run.linter(options).caching(&cache).with_baseline(accepted);
     let mut linter = linter.hashing_lines(options.outputs.iter().any(is_sarif));
@@ -129,7 +134,7 @@ fn renew(
         .and_then(|mut out| out.write_all(baseline.to_string().as_bytes()))
         .map_err(|error| fail(cannot_write(file, &error)))?;
     let shown = source::shown(file);
-    let count = report::counted(baseline.count(), "finding");
+    let count = seaworthy_report::counted(baseline.count(), "finding");
     let standing = configuration.default_baseline(options);
     if standing.is_some_and(|standing| resolved(&standing) == resolved(file)) {
         terminal::print_stderr(format_args!(

@@ -2,18 +2,21 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::{self, Write};
+use std::io::{
+    Write, {self},
+};
 use std::path::{Path, PathBuf};
 
+use seaworthy_base::finding::{Applicability, Report};
+use seaworthy_engine::fix::unified_diff;
+use seaworthy_project::source::{Buffers, confine_link, repository, resolved};
+use seaworthy_report::{View, counted, visible};
 use tempfile::{NamedTempFile, TempPath};
 
 use super::run::Run;
 use super::{CLEAN, Error, FOUND, cannot_write, fail, print, print_text, terminal};
 use crate::config::Options;
-use crate::finding::{Applicability, Report};
-use crate::fix::{ChangedFile, FixResult, Fixer, unified_diff};
-use crate::report::{View, counted, visible};
-use crate::source::{Buffers, confine_link, repository, resolved};
+use crate::fixer::{ChangedFile, FixResult, Fixer};
 
 /// Computes the fixed files in memory. `check` makes the report for other texts.
 pub(super) fn compute(

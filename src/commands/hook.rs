@@ -3,11 +3,12 @@
 use std::collections::HashSet;
 use std::path::Path;
 
+use seaworthy_base::finding::{Entry, Outcome, Report};
+use seaworthy_project::source::GitSnapshot;
+use seaworthy_report::visible;
+
 use super::run::is_hook;
 use super::terminal;
-use crate::finding::{Entry, Outcome, Report};
-use crate::report::visible;
-use crate::source::GitSnapshot;
 
 /// `base` describes the earlier commit.
 pub(super) fn print_nothing_compared(base: &str) {

@@ -2,11 +2,14 @@
 
 use std::path::{Path, PathBuf};
 
+use seaworthy_project::source::{
+    CONFIGURATION, {self},
+};
+use seaworthy_rules::embedded;
+
 use super::{CLEAN, Error, fail, print_text, terminal};
 use crate::config::ImportOptions;
 use crate::import::Imported;
-use crate::rule::embedded;
-use crate::source::{self, CONFIGURATION};
 
 /// The default configuration files of other linters.
 pub(super) const OTHERS: [&str; 11] = [

@@ -4,12 +4,15 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
+use seaworthy_base::finding::{Coverage, Entry, Outcome};
+use seaworthy_project::source::{
+    Discovery, Excludes, shown, {self},
+};
+use seaworthy_report::{counted, schema_comment};
+
 use super::{CLEAN, Error, fail, import, terminal};
 use crate::config::{DIRECTORY_NAMES, Policy};
-use crate::finding::{Coverage, Entry, Outcome};
 use crate::lint::Linter;
-use crate::report::{counted, schema_comment};
-use crate::source::{self, Discovery, Excludes, shown};
 
 /// Creates a short `seaworthy.yaml` with commented examples. It never overwrites a file.
 pub fn init() -> Result<u8, Error> {

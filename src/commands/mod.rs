@@ -22,11 +22,13 @@ mod survey;
 mod terminal;
 mod test;
 
-use std::io::{self, Write};
+use std::io::{
+    Write, {self},
+};
 use std::path::Path;
 
-use crate::report::{Format, LogSafe, visible};
-use crate::source::{confine_named, shown};
+use seaworthy_project::source::{confine_named, shown};
+use seaworthy_report::{Format, LogSafe, visible};
 
 pub use charts::charts;
 pub use check::check;

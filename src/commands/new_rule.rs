@@ -1,16 +1,19 @@
 //! `seaworthy rules new`: creates a custom rule.
 
-use std::fs::{self, OpenOptions};
+use std::fs::{
+    OpenOptions, {self},
+};
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
+
+use seaworthy_engine::CustomRule;
+use seaworthy_project::source::shown;
+use seaworthy_report::schema_comment;
 
 use super::rulebook::{clashes, configuration};
 use super::terminal::print_stderr;
 use super::{CLEAN, Error, fail};
 use crate::config::RuleSource;
-use crate::report::schema_comment;
-use crate::rule::CustomRule;
-use crate::source::shown;
 
 /// A complete rule whose examples pass.
 const SKELETON: &str = include_str!("new_rule.yaml");
@@ -55,7 +58,7 @@ fn write(directory: &Path, file: &PathBuf) -> std::io::Result<()> {
     write!(file, "{}{SKELETON}", schema_comment("seaworthy-rule"))
 }
 
-fn words(problem: &crate::finding::Problem) -> String {
+fn words(problem: &seaworthy_base::finding::Problem) -> String {
     match &problem.help {
         Some(help) => format!("{}; {help}", problem.message),
         None => problem.message.clone(),

@@ -2,15 +2,16 @@
 
 use std::io::{BufWriter, Write};
 
+use seaworthy_base::finding::Report;
+use seaworthy_project::source;
+use seaworthy_report::View;
+
 use super::{cannot_write, with_stdout};
 use crate::config::Output;
-use crate::finding::Report;
-use crate::report::{self, View};
-use crate::source;
 
 pub(super) fn write(output: &Output, report: &Report, view: &View) -> Result<(), String> {
     let Some(file) = &output.file else {
-        return with_stdout(|out| report::write(output.format, report, view, out));
+        return with_stdout(|out| seaworthy_report::write(output.format, report, view, out));
     };
     let plain = View {
         color: false,
@@ -20,6 +21,7 @@ pub(super) fn write(output: &Output, report: &Report, view: &View) -> Result<(),
     };
     let mut out =
         BufWriter::new(source::create_file(file).map_err(|error| cannot_write(file, &error))?);
-    let written = report::write(output.format, report, &plain, &mut out).and_then(|()| out.flush());
+    let written =
+        seaworthy_report::write(output.format, report, &plain, &mut out).and_then(|()| out.flush());
     written.map_err(|error| cannot_write(file, &error))
 }

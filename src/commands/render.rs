@@ -3,15 +3,19 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use super::{CLEAN, Error, FOUND, confine_all, fail, print, terminal};
-use crate::budget::Budget;
-use crate::config::RenderOptions;
-use crate::kustomize::FILE_NAMES;
-use crate::render::{RenderCache, Renderer, Rendering, Repositories, Resource, Resources};
-use crate::source::{
-    Lines, Project, ProjectFiles, is_kustomization, read_file, repository, resolved, shown,
+use seaworthy_base::budget::Budget;
+use seaworthy_base::files::{Lines, ProjectFiles};
+use seaworthy_base::span::Location;
+use seaworthy_kustomize::FILE_NAMES;
+use seaworthy_project::render::{
+    RenderCache, Renderer, Rendering, Repositories, Resource, Resources,
 };
-use crate::span::Location;
+use seaworthy_project::source::{
+    Project, is_kustomization, read_file, repository, resolved, shown,
+};
+
+use super::{CLEAN, Error, FOUND, confine_all, fail, print, terminal};
+use crate::config::RenderOptions;
 
 /// Renders a kustomization, or the Flux and Argo CD objects of a file.
 pub fn render(options: &RenderOptions) -> Result<u8, Error> {

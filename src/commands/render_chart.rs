@@ -2,10 +2,11 @@
 
 use std::path::Path;
 
+use seaworthy_helm::{Chart, ErrorKind, SetKind, ValuesLayer};
+use seaworthy_project::source::{Project, confine_named, read_file, read_text, shown};
+
 use super::{Error, FOUND, fail, print};
 use crate::config::{RenderOptions, ValuesArgument};
-use crate::helm::{self, Chart, ErrorKind, SetKind, ValuesLayer};
-use crate::source::{Project, confine_named, read_file, read_text, shown};
 
 /// `path` is the path of the chart in the project.
 pub(super) fn render_chart(
@@ -64,7 +65,7 @@ pub(super) fn read_values(file: &Path) -> Result<String, Error> {
 }
 
 /// Prints the error as Helm does, so that scripts can use either program.
-fn refuse(error: &helm::Error) -> u8 {
+fn refuse(error: &seaworthy_helm::Error) -> u8 {
     if error.kind == ErrorKind::MissingDependency {
         super::terminal::print_stderr(
             "`seaworthy charts` prints the commands that download dependencies",

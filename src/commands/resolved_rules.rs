@@ -1,13 +1,13 @@
 //! Applies the configurations to the rules of a run.
 
-use super::rulebook::{self, CustomRules};
-use super::{Error, fail};
+use seaworthy_engine::{Embedded, Rule};
 
-use crate::checks;
+use super::rulebook::{
+    CustomRules, {self},
+};
+use super::{Error, fail};
 use crate::config::{Configuration, Options, Policy};
 use crate::lint::Variant;
-use crate::rule::Rule;
-use crate::rule::embedded::Embedded;
 
 /// The compiled rules, one policy per configuration, and the variants of rules that have other parameters for some files.
 pub(super) struct ResolvedRules {
@@ -114,10 +114,10 @@ pub(super) fn compile_all(
 ) -> Result<Vec<Rule>, Error> {
     let make = |rule: Embedded| {
         if !configuration.sets_params(&rule.id, &rule.file.formerly) {
-            return checks::as_written(rule).map_err(fail);
+            return seaworthy_rules::as_written(rule).map_err(fail);
         }
         let (id, formerly) = (rule.id.clone(), rule.file.formerly.clone());
-        checks::rule(rule).map_err(|why| {
+        seaworthy_rules::rule(rule).map_err(|why| {
             configuration
                 .refused(&id, &formerly, &why)
                 .map_or_else(|| fail(&why), Error::from)

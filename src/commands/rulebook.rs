@@ -3,13 +3,15 @@
 use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
-use super::{Error, fail};
+use seaworthy_base::finding::Problem;
+use seaworthy_engine::{CustomRule, Embedded};
+use seaworthy_project::source::{
+    DirectoryError, confine_link, read_file, resolved, shown, yaml_files,
+};
+use seaworthy_rules::embedded::{self};
 
+use super::{Error, fail};
 use crate::config::{ConfigError, Configuration, Options, RuleSource};
-use crate::finding::Problem;
-use crate::rule::CustomRule;
-use crate::rule::embedded::{self, Embedded};
-use crate::source::{DirectoryError, confine_link, read_file, resolved, shown, yaml_files};
 
 /// Loads the configuration of the current directory.
 pub(super) fn configuration(source: &RuleSource) -> Result<Configuration, Error> {
@@ -156,7 +158,7 @@ pub(super) fn own_rule(
             &path,
             built_in,
             text,
-            crate::checks::check_of(built_in.1),
+            seaworthy_rules::check_of(built_in.1),
         ));
     }
     Ok(CustomRule::read(&path, &below, text))

@@ -2,13 +2,15 @@
 
 use std::fmt::Write as _;
 
-use super::rulebook::{self, configuration, custom_rules};
+use seaworthy_engine::{Default, Rule};
+use seaworthy_report::{severity_word, visible};
+
+use super::rulebook::{
+    configuration, custom_rules, {self},
+};
 use super::{Error, print_text, resolved_rules};
 use crate::config::{Configuration, Listing, Profile, RuleSource, profiles};
 use crate::explain;
-use crate::report::severity_word;
-use crate::report::visible;
-use crate::rule::{Default, Rule};
 
 /// Writes every rule to standard output.
 pub fn rules(listing: Listing, source: &RuleSource) -> Result<u8, Error> {

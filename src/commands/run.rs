@@ -5,17 +5,18 @@ use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use seaworthy_api::{NEWEST, OLDEST, UserSchemas};
+use seaworthy_base::finding::{Outcome, Report};
+use seaworthy_base::value::Version;
+use seaworthy_project::source::{
+    Discovery, Excludes, GitSnapshot, SchemaLocation, Since, {self},
+};
+
 use super::resolved_rules::ResolvedRules;
 use super::rulebook::CustomRules;
-use super::{CLEAN, FOUND, confine_all, fail};
-use super::{Error, terminal};
+use super::{CLEAN, Error, FOUND, confine_all, fail, terminal};
 use crate::config::{Configuration, Options};
-use crate::finding::{Outcome, Report};
 use crate::lint::Linter;
-use crate::rule;
-use crate::schema::{Location, Locations, NEWEST, OLDEST};
-use crate::source::{self, Discovery, Excludes, GitSnapshot, Since};
-use crate::value::Version;
 
 /// The files, rules and settings of one run.
 pub(super) struct Run {
@@ -37,11 +38,13 @@ impl Run {
     pub(super) fn of(options: &Options) -> Result<Self, Error> {
         let flags = options.rules.directories.iter().chain(&options.values);
         let paths = options.paths.iter().chain(flags).map(PathBuf::as_path);
-        let schemas = options.schemas.iter().map(Location::root);
+        let schemas = options.schemas.iter().map(SchemaLocation::root);
         let stdin = options.stdin_filename.as_ref().map(Path::new);
         confine_all(paths.chain(schemas).chain(stdin))?;
         let past = past(options)?;
-        let schemas = Arc::new(Locations::new(options.schemas.clone()));
+        let (schemas, schema_warnings) =
+            seaworthy_project::source::read_schemas(options.schemas.clone());
+        let schemas = Arc::new(schemas);
         let with_flags =
             |configuration: Configuration| with_flags(configuration, options, &schemas);
         let configuration = with_flags(Configuration::for_options(options)?);
@@ -54,7 +57,7 @@ impl Run {
         let nested: Vec<_> = nested.into_iter().map(with_flags).collect();
         if !options.quiet {
             warn_unsupported(&configuration, &nested);
-            schemas.warnings.iter().for_each(terminal::print_stderr);
+            schema_warnings.iter().for_each(terminal::print_stderr);
         }
         let own = CustomRules::read(&configuration, &nested, &options.rules.directories)?;
         let resolved = ResolvedRules::new(&configuration, &nested, &own, options)?;
@@ -65,7 +68,7 @@ impl Run {
         }
         let values = options.values.iter().map(|file| {
             Ok((
-                crate::source::resolved(file),
+                seaworthy_project::source::resolved(file),
                 super::render_chart::read_values(file)?,
             ))
         });
@@ -89,10 +92,9 @@ impl Run {
             let mut policies = policies.iter();
             policies.any(|policy| policy.selection.has(index, rules))
         };
-        let off = rules
-            .iter()
-            .enumerate()
-            .filter(|(index, rule)| rule.file.default == rule::Default::On && !runs(*index));
+        let off = rules.iter().enumerate().filter(|(index, rule)| {
+            rule.file.default == seaworthy_engine::Default::On && !runs(*index)
+        });
         off.map(|(_, rule)| &*rule.id).collect()
     }
 
@@ -125,7 +127,7 @@ impl Run {
 fn with_flags(
     mut configuration: Configuration,
     options: &Options,
-    schemas: &Arc<Locations>,
+    schemas: &Arc<UserSchemas>,
 ) -> Configuration {
     configuration.pin(&options.kubernetes);
     configuration.find_schemas(schemas);

@@ -1,15 +1,20 @@
 //! `seaworthy server`: the language server, with the engine of `check`.
 
-use std::io::{self, BufReader};
+use std::io::{
+    BufReader, {self},
+};
+
+use seaworthy_base::finding::Report;
+use seaworthy_project::render::RenderCache;
 
 use super::check::baseline;
 use super::run::Run;
 use super::{CLEAN, Error, FOUND, fail};
 use crate::config::{ConfigError, Options};
-use crate::finding::Report;
 use crate::lint::ResultCache;
-use crate::render::RenderCache;
-use crate::server::{self, Check, Failure};
+use crate::server::{
+    Check, Failure, {self},
+};
 
 /// Serves an editor on standard input and output. As the protocol requires, the exit code is 1 without a `shutdown` request.
 ///

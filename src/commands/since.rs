@@ -2,14 +2,17 @@
 
 use std::sync::Arc;
 
+use seaworthy_base::finding::{Changes, Report};
+use seaworthy_project::source::{
+    GitSnapshot, Since, {self},
+};
+use seaworthy_report::View;
+
 use super::output::write;
 use super::run::{Run, is_hook};
 use super::{CLEAN, Error, fail, hook, terminal};
 use crate::config::Options;
-use crate::finding::{Changes, Report};
 use crate::lint::Linter;
-use crate::report::View;
-use crate::source::{self, GitSnapshot, Since};
 
 /// Whether the change can affect any object.
 pub(super) fn has_changed(past: &GitSnapshot, linter: &Linter<'_>, run: &Run) -> bool {

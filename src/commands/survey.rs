@@ -1,16 +1,23 @@
 //! `seaworthy survey`: writes the production-readiness report.
 
-use std::io::{self, Write};
+use std::io::{
+    Write, {self},
+};
 use std::path::Path;
 
+use seaworthy_base::finding::Outcome;
+use seaworthy_project::source::create_file;
+use seaworthy_report::LogSafe;
+
 use super::run::{Run, nothing_linted};
-use super::terminal::{self, Progress};
+use super::terminal::{
+    Progress, {self},
+};
 use super::{CLEAN, Error, FOUND, cannot_write, fail, print};
 use crate::config::Options;
-use crate::finding::Outcome;
-use crate::report::{self, LogSafe};
-use crate::source::create_file;
-use crate::survey::{self, Format, Screen, Survey, Verdict};
+use crate::survey::{
+    Format, Screen, Survey, Verdict, {self},
+};
 
 /// Runs the command and returns the exit code. Only errors fail a survey.
 pub fn survey(options: &Options, format: Format, file: Option<&Path>) -> Result<u8, Error> {
@@ -53,9 +60,9 @@ fn write(
     };
     let mut page = Vec::new();
     let escaping = match format {
-        Format::Json => report::Format::Json,
-        Format::Html => report::Format::Html,
-        Format::Text | Format::Markdown => report::Format::Full,
+        Format::Json => seaworthy_report::Format::Json,
+        Format::Html => seaworthy_report::Format::Html,
+        Format::Text | Format::Markdown => seaworthy_report::Format::Full,
     };
     let written = survey::write(
         format,

@@ -1,13 +1,15 @@
 //! Terminal support: color, hyperlinks, width, progress and messages on standard error.
 
 use std::fmt::Display;
-use std::io::{self, IsTerminal, Write};
+use std::io::{
+    IsTerminal, Write, {self},
+};
 use std::time::Duration;
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+use seaworthy_report::{Format, LogSafe, View, visible};
 
 use crate::config::{Color, ConfigError};
-use crate::report::{Format, LogSafe, View, visible};
 
 /// Whether to use color. Honors `NO_COLOR`, `CLICOLOR`, `CLICOLOR_FORCE`, `FORCE_COLOR` and `TERM=dumb`.
 pub(super) fn uses_color(color: Color) -> bool {

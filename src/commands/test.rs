@@ -3,14 +3,14 @@
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use super::rulebook::{clashes, configuration, custom_rules, own_rule};
+use seaworthy_engine::{CustomRule, Rule};
+use seaworthy_project::source::yaml_files;
+use seaworthy_report::counted;
 
+use super::rulebook::{clashes, configuration, custom_rules, own_rule};
 use super::{CLEAN, Error, FOUND, fail, print_text};
 use crate::config::{ConfigError, RuleSource};
 use crate::lint::run_example;
-use crate::report::counted;
-use crate::rule::{CustomRule, Rule};
-use crate::source::yaml_files;
 
 /// Tests the rules at these paths. Without paths, it tests all custom rules.
 pub fn test(paths: &[PathBuf], source: &RuleSource) -> Result<u8, Error> {
@@ -26,7 +26,7 @@ pub fn test(paths: &[PathBuf], source: &RuleSource) -> Result<u8, Error> {
     }
     let (mut out, mut tally) = (String::new(), ExampleCounts::default());
     for own in &rules {
-        let rule = crate::checks::rule(own.entry());
+        let rule = seaworthy_rules::rule(own.entry());
         try_rule(own, &rule.map_err(fail)?, &mut out, &mut tally);
     }
     let ExampleCounts { tried, wrong } = tally;

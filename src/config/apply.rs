@@ -1,6 +1,10 @@
 //! Validates the rule names and parameters of a configuration, and applies the parameters.
 
 use rustc_hash::FxHashSet;
+use seaworthy_base::files::Locator;
+use seaworthy_base::finding::Problem;
+use seaworthy_engine::Embedded;
+use seaworthy_project::source::DirectoryError;
 use serde_json::Value;
 
 use super::file::Configuration;
@@ -9,9 +13,6 @@ use super::names::{Names, Part, UnknownWord};
 use super::read::{listed, suggestion};
 use super::setting::Setting;
 use super::values::{Param, Table, Word};
-use crate::finding::Problem;
-use crate::rule::embedded::Embedded;
-use crate::source::{DirectoryError, Locator};
 
 /// The rule and the parameter that `registries` sets.
 const ALLOWING: (&str, &str) = ("image-registry-not-allowed", "allowed");

@@ -2,13 +2,13 @@
 
 use std::path::Path;
 
+use seaworthy_model::{Cluster, External};
+use seaworthy_project::source::Globs;
+use seaworthy_yaml::Node;
 use serde_json::Value;
 
 use super::read::{Key, Keyed, Noun, Read, Reader, key};
 use super::values::{Namespace, Paths, Versions, Word};
-use crate::manifest::{Cluster, External};
-use crate::source::Globs;
-use crate::yaml::Node;
 
 /// A cluster and the files that are applied to it.
 #[derive(Clone, Debug, Default)]

@@ -3,13 +3,14 @@
 use std::collections::HashMap;
 use std::path::Path;
 
+use seaworthy_base::span::Span;
+use seaworthy_project::source::Globs;
+use seaworthy_yaml::{Document, Tree};
+
 use super::cluster::DeclaredCluster;
 use super::file::Configuration;
 use super::read::{Keyed, Reader};
 use super::values::{Glob, Word};
-use crate::source::Globs;
-use crate::span::Span;
-use crate::yaml::{Document, Tree};
 
 impl Reader<'_> {
     /// Reads the single document. Returns `None` if the file is empty or has a syntax error.

@@ -3,11 +3,13 @@
 use std::env;
 use std::path::{Path, PathBuf};
 
+use seaworthy_base::files::Locator;
+use seaworthy_base::finding::Problem;
+use seaworthy_project::source::{confine, confine_link, read_file, relative_path, resolved, shown};
+
 use super::file::Configuration;
 use super::find::ConfigError;
 use super::options::Options;
-use crate::finding::Problem;
-use crate::source::{Locator, confine, confine_link, read_file, relative_path, resolved, shown};
 
 /// The most files that one configuration can extend, directly or not. This bounds the work on hostile input.
 const MAX_BASES: usize = 64;

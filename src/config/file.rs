@@ -4,6 +4,16 @@ use std::env;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use seaworthy_api::UserSchemas;
+use seaworthy_base::files::Locator;
+use seaworthy_base::finding::{Problem, Severity};
+use seaworthy_base::value::Version;
+use seaworthy_model::{Cluster, External};
+use seaworthy_project::source::{
+    ExcludeError, Excludes, Globs, is_within, nearest, relative_path, shown,
+};
+use seaworthy_yaml::Tree;
+
 use super::cluster::DeclaredCluster;
 use super::options::Options;
 use super::overrides::Override;
@@ -12,14 +22,6 @@ use super::read::{Key, Keyed, Reader, key};
 use super::roles::Roles;
 use super::setting::Setting;
 use super::values::{Extends, FailOn, Glob, RuleDirectory, Table, Versions, Word};
-use crate::finding::{Problem, Severity};
-use crate::manifest::{Cluster, External};
-use crate::schema::Locations;
-use crate::source::{
-    ExcludeError, Excludes, Globs, Locator, is_within, nearest, relative_path, shown,
-};
-use crate::value::Version;
-use crate::yaml::Tree;
 
 /// The default name of the baseline.
 const BASELINE: &str = "seaworthy-baseline.json";
@@ -66,7 +68,7 @@ pub struct Configuration {
     /// Additional roles of workloads.
     pub(super) roles: Roles,
     /// The schemas from `--schema-location`.
-    pub(super) schemas: Arc<Locations>,
+    pub(super) schemas: Arc<UserSchemas>,
     /// `exclude`, ready to match.
     pub(super) excluded: Globs,
     /// Each entry of `purposes`, ready to match.
@@ -249,7 +251,7 @@ impl Configuration {
     }
 
     /// Sets where to find the schemas of custom resources.
-    pub fn find_schemas(&mut self, locations: &Arc<Locations>) {
+    pub fn find_schemas(&mut self, locations: &Arc<UserSchemas>) {
         self.schemas = locations.clone();
         for declared in &mut self.clusters {
             declared.cluster.schemas = self.schemas.clone();

@@ -1,14 +1,15 @@
 //! Finds the configuration file and reports its errors.
 
-use std::env;
-use std::io;
 use std::path::{Path, PathBuf};
+use std::{env, io};
+
+use seaworthy_base::files::ReadError;
+use seaworthy_base::finding::{Problem, ResolvedLocation};
+use seaworthy_project::source::{CONFIGURATION, nearest, relative_path, resolved, shown};
+use seaworthy_report::{View, visible};
 
 use super::file::Configuration;
 use super::options::Options;
-use crate::finding::{Problem, ResolvedLocation};
-use crate::report::{self, View, visible};
-use crate::source::{CONFIGURATION, ReadError, nearest, relative_path, resolved, shown};
 
 /// The reason why a configuration cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -107,7 +108,7 @@ impl ConfigError {
             if index > 0 {
                 writeln!(out)?;
             }
-            report::write_problem(problem, view, out)?;
+            seaworthy_report::write_problem(problem, view, out)?;
         }
         match problems.len().saturating_sub(SHOWN) {
             0 => Ok(()),

@@ -1,12 +1,12 @@
 //! Resolves selectors (IDs, cases, groups and profiles) to rules.
 
 use rustc_hash::FxHashSet;
+use seaworthy_base::value::near::nearest;
+use seaworthy_engine::{Default, Embedded, Rule, RuleFile};
+use seaworthy_rules::has_peer_id;
 
 use super::file::Configuration;
 use super::profiles::{Profile, profiles};
-use crate::rule::embedded::Embedded;
-use crate::rule::{Default, Rule, RuleFile, has_peer_id};
-use crate::value::near::nearest;
 
 /// Every rule by name.
 #[derive(Clone, Debug)]

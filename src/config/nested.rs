@@ -2,12 +2,13 @@
 
 use std::path::{Path, PathBuf};
 
+use seaworthy_project::source::{
+    CONFIGURATION, Discovery, SourceKind, is_within, nearest, relative_path, repository, resolved,
+};
+
 use super::file::Configuration;
 use super::find::{ConfigError, directory_around};
 use super::options::Options;
-use crate::source::{
-    CONFIGURATION, Discovery, SourceKind, is_within, nearest, relative_path, repository, resolved,
-};
 
 impl Configuration {
     /// Returns the projects that extend beyond the checked paths. A project is a repository, or the directory of this

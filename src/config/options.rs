@@ -3,11 +3,11 @@
 use std::io::IsTerminal;
 use std::path::PathBuf;
 
+use seaworthy_base::finding::Applicability;
+use seaworthy_project::source::{Buffers, SchemaLocation, Since};
+use seaworthy_report::{Format, Show};
+
 use super::values::{FailOn, Versions};
-use crate::finding::Applicability;
-use crate::report::{Format, Show};
-use crate::schema::Location;
-use crate::source::{Buffers, Since};
 
 /// The options of `check`.
 #[derive(Clone, Debug, Default)]
@@ -41,7 +41,7 @@ pub struct Options {
     /// Target versions that replace those of the configuration; can be empty.
     pub kubernetes: Versions,
     /// The locations of schemas for custom resources.
-    pub schemas: Vec<Location>,
+    pub schemas: Vec<SchemaLocation>,
     /// The hidden output to include.
     pub show: Vec<Show>,
     /// The file name for standard input.
@@ -61,7 +61,7 @@ pub struct Options {
     /// Values files for the charts, instead of their defaults alone and their `ci/` files.
     pub values: Vec<PathBuf>,
     /// The version of Helm to imitate.
-    pub helm_version: crate::helm::HelmVersion,
+    pub helm_version: seaworthy_helm::HelmVersion,
     /// The number of threads; 0 uses one per core.
     pub jobs: usize,
     /// When to use color.
@@ -202,11 +202,11 @@ pub struct RenderOptions {
     /// The URLs of other repositories, each with its directory below the root.
     pub repositories: Vec<(String, String)>,
     /// How the tools are configured.
-    pub settings: crate::render::Settings,
+    pub settings: seaworthy_project::render::Settings,
     /// Whether a release is named, which makes `path` a chart.
     pub has_name: bool,
     /// For a chart: the flags of `helm template`, without the values.
-    pub release: crate::helm::Release,
+    pub release: seaworthy_helm::Release,
     /// For a chart: the values. Later ones take precedence.
     pub values: Vec<ValuesArgument>,
 }
@@ -217,7 +217,7 @@ pub enum ValuesArgument {
     /// `--values FILE`.
     File(PathBuf),
     /// `--set` or one of its variants.
-    Set(crate::helm::SetKind, String),
+    Set(seaworthy_helm::SetKind, String),
     /// `--set-file KEY=FILE`.
     SetFile(String),
 }

@@ -4,17 +4,17 @@ use std::borrow::Cow;
 use std::path::Path;
 use std::sync::Arc;
 
+use seaworthy_base::span::Span;
+use seaworthy_base::value::{Date, glob};
+use seaworthy_model::Object;
+use seaworthy_project::source::Globs;
+use seaworthy_yaml::{Kind, Node};
 use serde_json::{Value, json};
 
 use super::read::{Key, Keyed, Noun, Read, Reader, key, mark};
 use super::setting::Setting;
 use super::values::{Glob, Paths, Table, Word};
 use super::word_index::Condition;
-use crate::manifest::Object;
-use crate::source::Globs;
-use crate::span::Span;
-use crate::value::{Date, glob};
-use crate::yaml::{Kind, Node};
 
 /// Conditions and the settings that apply if all of them match. An absent condition matches everything.
 #[derive(Clone, Debug, Default)]

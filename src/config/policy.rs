@@ -5,6 +5,12 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use seaworthy_base::files::Locator;
+use seaworthy_base::finding::{ResolvedLocation, Severity, Violation};
+use seaworthy_base::value::Date;
+use seaworthy_engine::Rule;
+use seaworthy_model::{Cluster, Object};
+use seaworthy_project::source::absolute;
 
 use super::file::Configuration;
 use super::names::{Names, Part, UnknownWord, part};
@@ -15,11 +21,6 @@ use super::selection::Selection;
 use super::severities::{Severities, add_levels};
 use super::values::{Level, Word};
 use super::word_index::WordIndex;
-use crate::finding::{ResolvedLocation, Severity, Violation};
-use crate::manifest::{Cluster, Object};
-use crate::rule::{self, Rule};
-use crate::source::{Locator, absolute};
-use crate::value::Date;
 
 /// The selection, severities and overrides for the files below one configuration.
 #[derive(Clone, Debug, Default)]
@@ -273,9 +274,9 @@ impl Policy {
         let severity = self.severities.of(rule, rules, about.violation);
         let file = &rules[rule].file;
         // An opt-in case reports something else, not a milder form of the same problem.
-        let is_opt_in = part
-            .1
-            .is_some_and(|case| file.cases.0[case].1.default == Some(rule::Default::OptIn));
+        let is_opt_in = part.1.is_some_and(|case| {
+            file.cases.0[case].1.default == Some(seaworthy_engine::Default::OptIn)
+        });
         let is_lowered = severity == Severity::Info && !self.severities.is_set(part) && !is_opt_in;
         if is_lowered && self.enforced.contains(&part) {
             file.severity

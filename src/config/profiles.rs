@@ -1,11 +1,7 @@
 //! Profiles: named selections, derived from the rule files.
 
-use crate::finding::Severity;
-use crate::rule::{Default, RuleFile};
-
-mod table {
-    include!(concat!(env!("OUT_DIR"), "/peers.rs"));
-}
+use seaworthy_base::finding::Severity;
+use seaworthy_engine::{Default, RuleFile};
 
 /// A selection that has a name.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -83,7 +79,7 @@ pub fn profiles() -> impl Iterator<Item = Profile> + Clone {
         about: (*about).to_owned(),
         holds: *holds,
     });
-    let peers = table::PEERS
+    let peers = seaworthy_rules::PEERS
         .iter()
         .filter(|(key, ..)| !NO_LINTERS.contains(key));
     let peers = peers.map(|(key, name, off)| Profile {

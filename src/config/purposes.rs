@@ -3,13 +3,14 @@
 use std::path::Path;
 use std::sync::Arc;
 
+use seaworthy_base::files::Locator;
+use seaworthy_base::finding::{FilePurpose, Purpose};
+use seaworthy_project::source::Globs;
+use seaworthy_yaml::Node;
 use serde_json::{Value, json};
 
 use super::read::{Noun, Read, Reader, suggestion};
 use super::values::{Paths, Table, Word};
-use crate::finding::{FilePurpose, Purpose};
-use crate::source::{Globs, Locator};
-use crate::yaml::Node;
 
 /// The whole directory names that give files a purpose, unless `directory-names` replaces them.
 pub const DIRECTORY_NAMES: [(Purpose, &[&str]); 5] = [

@@ -2,13 +2,12 @@
 
 use std::sync::Arc;
 
+use seaworthy_base::files::Locator;
+use seaworthy_base::finding::Problem;
+use seaworthy_base::span::Span;
+use seaworthy_base::value::near::nearest;
+use seaworthy_yaml::{Kind, Node, Scalar};
 use serde_json::{Value, json};
-
-use crate::finding::Problem;
-use crate::source::Locator;
-use crate::span::Span;
-use crate::value::near::nearest;
-use crate::yaml::{Kind, Node, Scalar};
 
 /// A type that a configuration can hold.
 pub(super) trait Read: Sized {

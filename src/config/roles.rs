@@ -1,10 +1,10 @@
 //! `roles`: identifies workloads that the built-in tables do not know.
 
+use seaworthy_model::{CustomRole, WorkloadRole};
+use seaworthy_yaml::{Kind, Node};
 use serde_json::{Value, json};
 
 use super::read::{Noun, Read, Reader, suggestion};
-use crate::manifest::{CustomRole, WorkloadRole};
-use crate::yaml::{Kind, Node};
 
 /// The configured roles, in file order.
 #[derive(Clone, Debug, Default)]

@@ -1,13 +1,13 @@
 //! Which rules and cases run.
 
 use rustc_hash::FxHashSet;
+use seaworthy_engine::Rule;
 
 use super::file::Configuration;
 use super::names::{ALL, Names, Part, Specificity, UnknownWord, part};
 use super::options::Options;
 use super::severities::levels;
 use super::values::{Level, Word};
-use crate::rule::Rule;
 
 /// Which rules run, and which of their cases.
 #[derive(Clone, Debug, Default)]

@@ -1,10 +1,10 @@
 //! An entry of `rules`: a severity and parameters.
 
+use seaworthy_yaml::{Kind, Node};
 use serde_json::{Value, json};
 
 use super::read::{Noun, Read, Reader};
 use super::values::{Level, Param, Table};
-use crate::yaml::{Kind, Node};
 
 /// The one key that is not a parameter.
 const SEVERITY: &str = "severity";

@@ -1,13 +1,13 @@
 //! The severities that the user has configured.
 
 use rustc_hash::FxHashMap;
+use seaworthy_base::finding::{Severity, Violation};
+use seaworthy_engine::Rule;
 
 use super::file::Configuration;
 use super::names::{Names, Part, UnknownWord, part};
 use super::setting::Setting;
 use super::values::{Level, Table};
-use crate::finding::{Severity, Violation};
-use crate::rule::Rule;
 
 /// The severities that the user has set, by rule and case.
 #[derive(Clone, Debug, Default)]

@@ -3,15 +3,15 @@
 use std::path::Path;
 use std::sync::Arc;
 
+use seaworthy_base::finding::Severity;
+use seaworthy_base::span::Span;
+use seaworthy_base::value::{Version, version};
+use seaworthy_model::{ClusterRole, External};
+use seaworthy_project::source::Globs;
+use seaworthy_yaml::{Kind, Node, Scalar};
 use serde_json::{Value, json};
 
 use super::read::{Choice, Noun, Read, Reader, mark};
-use crate::finding::Severity;
-use crate::manifest::{ClusterRole, External};
-use crate::source::Globs;
-use crate::span::Span;
-use crate::value::{Version, version};
-use crate::yaml::{Kind, Node, Scalar};
 
 /// A string with its location, such as a rule ID or a path.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,8 +1,9 @@
 //! `.checkov.yaml`: <https://www.checkov.io/2.Basics/CLI%20Command%20Reference.html>, whose flags are its keys.
 
+use seaworthy_yaml::Node;
+
 use super::peer::Peer;
 use super::{File, Imported, Word, pattern, strings};
-use crate::yaml::Node;
 
 /// Frameworks with manifests in them.
 const FRAMEWORKS: [&str; 4] = ["all", "kubernetes", "helm", "kustomize"];

@@ -1,8 +1,9 @@
 //! `.kube-linter.yaml`: <https://docs.kubelinter.io/#/configuring-kubelinter>.
 
+use seaworthy_yaml::Node;
+
 use super::peer::Peer;
 use super::{File, Imported, strings};
-use crate::yaml::Node;
 
 pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
     let checks = root.get("checks");

@@ -1,7 +1,8 @@
 //! The flags of kubeconform: <https://github.com/yannh/kubeconform#usage>.
 
+use seaworthy_base::value::version;
+
 use super::{Imported, ImportedOverride, Word, pattern};
-use crate::value::version;
 
 /// Flags that are followed by a value.
 const WITH_VALUE: [&str; 9] = [

@@ -1,8 +1,9 @@
 //! Exceptions of kubescape: <https://github.com/kubescape/kubescape/blob/master/examples/exceptions/README.md>.
 
+use seaworthy_yaml::Node;
+
 use super::peer::Peer;
 use super::{File, Imported, ImportedOverride, pattern};
-use crate::yaml::Node;
 
 pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
     for exception in root.items() {

@@ -10,9 +10,9 @@ mod polaris;
 mod trivy;
 mod write;
 
-use crate::rule::Default;
-use crate::rule::embedded::Embedded;
-use crate::yaml::{Node, Tree};
+use seaworthy_engine::{Default, Embedded};
+use seaworthy_yaml::{Node, Tree};
+
 use peer::Peer;
 
 /// The converted settings. `Display` writes them as YAML.

@@ -1,7 +1,7 @@
 //! Maps another linter's check IDs to rules.
 
-use crate::rule::embedded::Embedded;
-use crate::value::glob;
+use seaworthy_base::value::glob;
+use seaworthy_engine::Embedded;
 
 /// Another linter, as rules name it.
 pub(super) struct Peer<'r> {

@@ -1,9 +1,10 @@
 //! `polaris.yaml`: <https://polaris.docs.fairwinds.com/customization/checks/> and
 //! <https://polaris.docs.fairwinds.com/customization/exemptions/>.
 
+use seaworthy_yaml::Node;
+
 use super::peer::Peer;
 use super::{File, Imported, ImportedOverride, strings};
-use crate::yaml::Node;
 
 pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
     for check in root.entries_at("checks") {

@@ -1,10 +1,11 @@
 //! `.trivyignore` and `.trivyignore.yaml`: <https://trivy.dev/latest/docs/configuration/filtering/#by-finding-ids>.
 
+use seaworthy_base::value::Date;
+use seaworthy_rules::canonical_peer_id;
+use seaworthy_yaml::Node;
+
 use super::peer::Peer;
 use super::{File, Imported, ImportedOverride, strings};
-use crate::rule::canonical_peer_id;
-use crate::value::Date;
-use crate::yaml::Node;
 
 /// An ignore file does not say how Trivy was called, so the import assumes the strictest gate.
 const GATE: &str = "as with `trivy config --exit-code 1`; remove this line for a milder gate";

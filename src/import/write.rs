@@ -2,8 +2,9 @@
 
 use std::fmt;
 
+use seaworthy_report::{schema_comment, visible};
+
 use super::{Imported, ImportedOverride, Word};
-use crate::report::{schema_comment, visible};
 
 impl fmt::Display for Imported {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -3,12 +3,13 @@
 use std::hash::Hash;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use seaworthy_api::CustomKinds;
+use seaworthy_base::value::Date;
+use seaworthy_project::render::{Memo, Resource};
+use seaworthy_project::source::Project;
+
 use super::file_set::FileSet;
 use super::{Input, SetResult};
-use crate::render::{Memo, Resource};
-use crate::schema::CustomKinds;
-use crate::source::Project;
-use crate::value::Date;
 
 /// Results by the content that they were made from. It must be replaced when the rules, schemas or configuration change.
 #[derive(Debug, Default)]

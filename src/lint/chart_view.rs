@@ -1,16 +1,16 @@
 //! Decides which violations in a rendered chart concern its author, and which its user.
 
+use seaworthy_base::finding::{Class, Concern, FilePurpose, Label, Purpose, Severity, Violation};
+use seaworthy_base::span::{Location, OriginRole, Span};
+use seaworthy_base::value::placeholder;
+use seaworthy_engine::{Rule, RuleViolation, violation_at};
+use seaworthy_model::{ObjectSet, pointer_to};
+use seaworthy_project::render::ChartInfo;
+use seaworthy_yaml::{Kind, Node};
+
 use super::Linter;
 use super::purpose::Purposes;
 use super::source_map::{MappedText, SourceMap};
-use crate::finding::{Class, Concern, FilePurpose, Label, Purpose, Severity, Violation};
-use crate::helm;
-use crate::manifest::{ObjectSet, pointer_to};
-use crate::render::ChartInfo;
-use crate::rule::{Rule, RuleViolation, violation_at};
-use crate::span::{Location, OriginRole, Span};
-use crate::value::placeholder;
-use crate::yaml::{Kind, Node};
 
 /// A rule with this case reports it if the value comes from the defaults of a chart that is checked as its author's work.
 const CHART_DEFAULT: &str = "chart-default";
@@ -48,7 +48,7 @@ pub(super) fn adjust(
             return false;
         }
         if !chart.incomplete.is_empty() {
-            violation.message = violation.message.replace(helm::UNKNOWN, "…");
+            violation.message = violation.message.replace(seaworthy_helm::UNKNOWN, "…");
         }
         if !chart.is_authors || rule.case(CHART_DEFAULT).is_none() {
             return true;

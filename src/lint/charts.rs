@@ -4,15 +4,15 @@ use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 
 use rustc_hash::FxHashMap;
+use seaworthy_api::{NEWEST, OLDEST};
+use seaworthy_base::value::{Constraint, Version};
+use seaworthy_model::Cluster;
+use seaworthy_project::source::{Discovery, SourceKind, read_file};
+use seaworthy_yaml::Tree;
 
 use super::Input;
 use super::file_set::{FileSet, GroupedBy};
 use super::load::SOURCE;
-use crate::manifest::Cluster;
-use crate::schema::{NEWEST, OLDEST};
-use crate::source::{Discovery, SourceKind, read_file};
-use crate::value::{Constraint, Version};
-use crate::yaml::Tree;
 
 /// The version constraints of the charts in a run, by name.
 #[derive(Debug, Default)]

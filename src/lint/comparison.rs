@@ -4,14 +4,15 @@ use std::collections::{HashMap, HashSet};
 use std::path::Path;
 use std::sync::Arc;
 
+use seaworthy_base::finding::{
+    Class, Concern, Confidence, Delivery, Evidence, Finding, ObjectName, Report, Severity,
+};
+use seaworthy_project::source::{GitSnapshot, Project, resolved};
+
 use super::object_index::ObjectIndex;
 use super::rendered::{Part, PartKey, Rendered};
 use super::{Linter, Loaded, coverage, history};
 use crate::config;
-use crate::finding::{
-    Class, Concern, Confidence, Delivery, Evidence, Finding, ObjectName, Report, Severity,
-};
-use crate::source::{GitSnapshot, Project, resolved};
 
 /// The result of checking the commit that the change starts from.
 #[derive(Debug)]

@@ -2,23 +2,22 @@
 
 use std::sync::Arc;
 
+use seaworthy_base::finding::{
+    ApiServerAction, Concern, Confidence, Entry, Excerpt, Facts, Finding, Outcome, Position,
+    ResolvedLocation, Severity,
+};
+use seaworthy_base::span::SourceId;
+use seaworthy_model::{
+    Inventory, ObjectSet, Release, has_kubespray_variables, is_node_configuration, is_template,
+    objects,
+};
+use seaworthy_project::source::{Discovery, SourceKind};
+use seaworthy_yaml::Tree;
+
 use super::load::is_ytt_template;
 use super::object_index::ObjectIndex;
 use super::source_map::SourceMap;
 use super::{Input, Linter, SetResult};
-use crate::finding::{
-    ApiServerAction, Concern, Confidence, Entry, Excerpt, Facts, Finding, Outcome, Position,
-    ResolvedLocation, Severity,
-};
-use crate::manifest::{
-    Inventory, ObjectSet, Release, has_kubespray_variables, is_node_configuration, is_template,
-    objects,
-};
-use crate::report;
-
-use crate::source::{Discovery, SourceKind};
-use crate::span::SourceId;
-use crate::yaml::Tree;
 
 /// One entry for each file of a set. `not_evaluated` lists a text once for each validation rule of a CRD that could not be
 /// evaluated.
@@ -99,7 +98,7 @@ pub(super) fn gap(path: &Arc<str>, reason: &str) -> Entry {
 
 /// Entries for the inputs that discovery skipped. A directory that could not be listed is also a finding.
 pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> SetResult {
-    let entry = |skipped: &crate::source::Skipped| Entry {
+    let entry = |skipped: &seaworthy_project::source::Skipped| Entry {
         path: skipped.path.clone(),
         outcome: skipped.outcome,
         reason: skipped.reason.clone(),
@@ -174,7 +173,7 @@ fn entry(input: &Input, tree: &Tree, stats: &FileStats, why: &Arc<str>) -> Entry
         // It has Python tags.
         Ok(_)
             if stats.objects == 0
-                && crate::value::path::base_name(&input.path).starts_with("mkdocs") =>
+                && seaworthy_base::value::path::base_name(&input.path).starts_with("mkdocs") =>
         {
             (Outcome::Nothing, "MkDocs configuration".to_owned())
         }
@@ -288,7 +287,7 @@ const UNREAD: (&str, &str) = ("yaml-syntax-error", "unreadable");
 pub(super) fn unread(
     linter: &Linter<'_>,
     path: &Arc<str>,
-    error: &crate::source::ReadError,
+    error: &seaworthy_base::files::ReadError,
 ) -> Finding {
     let first = Position {
         byte: 0,
@@ -305,7 +304,7 @@ pub(super) fn unread(
         rule: UNREAD.0.into(),
         case: Some(UNREAD.1.into()),
         group: group.unwrap_or_else(|| "schema".into()),
-        url: report::rule_url(UNREAD.0).map(Arc::from),
+        url: seaworthy_report::rule_url(UNREAD.0).map(Arc::from),
         severity: Severity::Error,
         confidence: Confidence::Certain,
         server: Some(ApiServerAction::Refuses),

@@ -2,24 +2,23 @@
 
 use std::sync::Arc;
 
+use seaworthy_base::finding::{Entry, Label, Violation};
+use seaworthy_base::span::SourceId;
+use seaworthy_base::value::placeholder;
+use seaworthy_engine::{RuleViolation, fix, violation_at};
+use seaworthy_project::render::{BUILD_FAILED, Diagnostic};
+
 use super::coverage::gap;
 use super::source_map::{MappedText, SourceMap};
 use super::{Input, Linter};
-use crate::finding::{Entry, Label, Violation};
-use crate::fix;
-use crate::render::{BUILD_FAILED, Diagnostic};
-use crate::rule::{RuleViolation, violation_at};
-use crate::span::SourceId;
-use crate::value::placeholder;
 
 /// The errors and warnings of all renderings of a set.
 pub(super) fn violations(linter: &Linter<'_>, map: &SourceMap<'_>) -> Vec<RuleViolation> {
     let of_text = |text: &MappedText<'_>| {
         let rendering = text.rendering;
-        let error = rendering
-            .error
-            .iter()
-            .filter(|error| error.rule == crate::render::RENDER_FAILED || !is_gap(text, error));
+        let error = rendering.error.iter().filter(|error| {
+            error.rule == seaworthy_project::render::RENDER_FAILED || !is_gap(text, error)
+        });
         error
             .chain(&rendering.warnings)
             .filter_map(|diagnostic| violation(linter, text, diagnostic))

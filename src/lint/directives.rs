@@ -3,15 +3,18 @@
 use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
+use seaworthy_base::finding::{Finding, Violation};
+use seaworthy_base::span::Location;
+use seaworthy_base::value::Date;
+use seaworthy_base::value::near::nearest;
+use seaworthy_engine::{Rule, RuleViolation, violation_at};
 
 use super::Linter;
 use super::file_policy::SetPolicies;
 use crate::config::Policy;
-use crate::finding::{Finding, Violation};
-use crate::rule::{Rule, RuleViolation, violation_at};
-use crate::span::Location;
-use crate::suppress::{self, Directive, RuleSelector};
-use crate::value::{Date, near::nearest};
+use crate::suppress::{
+    Directive, RuleSelector, {self},
+};
 
 /// The rule that reports them.
 const ID: &str = "suppression-ineffective";

@@ -5,17 +5,17 @@ use std::fmt::Write as _;
 use std::path::Path;
 use std::sync::Arc;
 
+use seaworthy_base::finding::{Confidence, FilePurpose, Report, ResolvedLocation, Severity};
+use seaworthy_base::span::Span;
+use seaworthy_base::value::version;
+use seaworthy_engine::{Example, Rule, Target, example, for_each_subject};
+use seaworthy_model::Cluster;
+use seaworthy_project::source::{SourceKind, syntax_of};
+use seaworthy_yaml::Tree;
+
 use super::history::History;
 use super::{Input, Linter};
-use crate::checks;
 use crate::config::{Configuration, Policy, Selection};
-use crate::finding::{Confidence, FilePurpose, Report, ResolvedLocation, Severity};
-use crate::manifest::Cluster;
-use crate::rule::{Example, Rule, Target, example, for_each_subject};
-use crate::source::{SourceKind, syntax_of};
-use crate::span::Span;
-use crate::value::version;
-use crate::yaml::Tree;
 
 /// The name of an example's manifest, unless it has one of its own.
 const MANIFEST: &str = "manifest.yaml";
@@ -173,7 +173,7 @@ fn as_set(rule: &Rule, example: &Example) -> Result<Rule, String> {
     if let Example::Detailed(details) = example {
         file.params.extend(details.params.clone());
     }
-    let check = checks::check_of(&rule.id);
+    let check = seaworthy_rules::check_of(&rule.id);
     Rule::new(&rule.id, &rule.group, file, check).map_err(|fault| fault.message)
 }
 

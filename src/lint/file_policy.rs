@@ -5,18 +5,15 @@ use std::iter;
 use std::path::Path;
 
 use rustc_hash::FxHashMap;
+use seaworthy_base::finding::Violation;
+use seaworthy_base::span::{Location, SourceId};
+use seaworthy_engine::engine::Engine;
+use seaworthy_engine::{Rule, RuleViolation};
+use seaworthy_model::ObjectSet;
 
 use super::source_map::SourceMap;
-
 use super::{Input, Linter};
 use crate::config::{Policy, ViolationContext};
-use crate::finding::Violation;
-use crate::manifest::ObjectSet;
-
-use crate::rule::engine::Engine;
-use crate::rule::{Rule, RuleViolation};
-
-use crate::span::{Location, SourceId};
 
 /// Rules that have other parameters in one policy, or in one of its overrides.
 #[derive(Debug)]

@@ -5,15 +5,15 @@ use std::path::Path;
 use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
+use seaworthy_base::finding::{FilePurpose, Purpose};
+use seaworthy_base::span::SourceId;
+use seaworthy_model::{Cluster, ClusterRole};
+use seaworthy_project::render::{Resource, Root, Start, ancestors};
+use seaworthy_project::source::{Directory, Discovery, SourceKind};
 
 use super::Linter;
 use super::rendered::{Part, Rendered};
 use crate::config::DeclaredCluster;
-use crate::finding::{FilePurpose, Purpose};
-use crate::manifest::{Cluster, ClusterRole};
-use crate::render::{Resource, Root, Start, ancestors};
-use crate::source::{Directory, Discovery, SourceKind};
-use crate::span::SourceId;
 
 /// A set before its texts are read.
 #[derive(Clone, Debug)]

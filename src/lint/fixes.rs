@@ -4,15 +4,18 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use seaworthy_base::finding::{Change, Operation};
+use seaworthy_base::span::{Location, OriginRole};
+use seaworthy_base::value::path::base_name;
+use seaworthy_engine::fix::{
+    Budget, descend, {self},
+};
+use seaworthy_model::ObjectSet;
+use seaworthy_project::source::{SourceKind, is_kustomization, resolved};
+use seaworthy_yaml::{Document, Kind, Node, Style, Tree};
+
 use super::Input;
 use super::source_map::{MappedText, SourceMap};
-use crate::finding::{Change, Operation};
-use crate::fix::{self, Budget, descend};
-use crate::manifest::ObjectSet;
-use crate::source::{SourceKind, is_kustomization, resolved};
-use crate::span::{Location, OriginRole};
-use crate::value::path::base_name;
-use crate::yaml::{Document, Kind, Node, Style, Tree};
 
 type Edits = Vec<(Location, String)>;
 

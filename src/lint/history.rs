@@ -4,16 +4,16 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use seaworthy_base::finding::{Action, Changes, ObjectChange, ObjectName};
+use seaworthy_model::ObjectSet;
+use seaworthy_model::change::Previous;
+use seaworthy_project::source::SourceKind;
 
 use super::file_set::{FileSet, GroupedBy};
 use super::snapshot::{
     ReadToday, Snapshot, first_file, identity_hashes, incomplete_parts, rendered_objects,
 };
 use super::{Input, PlaceOf};
-use crate::finding::{Action, Changes, ObjectChange, ObjectName};
-use crate::manifest::ObjectSet;
-use crate::manifest::change::Previous;
-use crate::source::SourceKind;
 
 /// The group of the rules that report only if there is an earlier commit.
 pub(super) const RULE_GROUP: &str = "changes";

@@ -6,18 +6,19 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use rayon::prelude::*;
+use seaworthy_api::CustomKinds;
+use seaworthy_base::files::ProjectFiles;
+use seaworthy_base::span::SourceId;
+use seaworthy_base::value::path;
+use seaworthy_project::render::Resource;
+use seaworthy_project::source::{Discovery, Source, SourceKind};
+use seaworthy_yaml::Tree;
 
 use super::Input;
 use super::cache::{ResultCache, definitions};
 use super::file_set::FileSet;
 use super::purpose::Purposes;
 use super::rendered::Rendered;
-use crate::render::Resource;
-use crate::schema::CustomKinds;
-use crate::source::{Discovery, ProjectFiles, Source, SourceKind};
-use crate::span::SourceId;
-use crate::value::path;
-use crate::yaml::Tree;
 
 /// How many bytes of text are cached until their set is checked. The rest is read again, to bound memory.
 const MAX_CACHED: usize = 32 << 20;

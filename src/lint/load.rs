@@ -3,19 +3,18 @@
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
-
-use super::file_set::{FileSet, GroupedBy};
-use super::{Input, Loaded};
-
-use super::rendered::Rendered;
-use super::source_map::SourceMap;
-use crate::manifest::{
+use seaworthy_base::span::SourceId;
+use seaworthy_base::value::contains;
+use seaworthy_model::{
     Object, ObjectSet, ValuesFiles, is_named_cluster_scoped, is_template, name_charts, objects,
 };
-use crate::source::SourceKind;
-use crate::span::SourceId;
-use crate::value::contains;
-use crate::yaml::{Document, Tree};
+use seaworthy_project::source::SourceKind;
+use seaworthy_yaml::{Document, Tree};
+
+use super::file_set::{FileSet, GroupedBy};
+use super::rendered::Rendered;
+use super::source_map::SourceMap;
+use super::{Input, Loaded};
 
 /// The texts of a set.
 pub(super) fn read(project: &Loaded<'_>, file_set: &FileSet) -> Vec<Input> {

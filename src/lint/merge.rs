@@ -5,8 +5,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-
-use crate::finding::{Class, Edit, Finding, Fix, Severity};
+use seaworthy_base::finding::{Class, Edit, Finding, Fix, Severity};
 
 /// The names of the renderings that use each file.
 pub(super) type Users = FxHashMap<Arc<str>, BTreeSet<Arc<str>>>;

@@ -3,12 +3,11 @@
 use std::collections::HashSet;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-
-use crate::finding::{Confidence, Finding, ObjectName, Severity};
-use crate::manifest::ObjectSet;
-use crate::manifest::graph::{OBJECT_STORE_HOST, TLS_HOST};
-use crate::source::Scripts;
-use crate::value::near;
+use seaworthy_base::finding::{Confidence, Finding, ObjectName, Severity};
+use seaworthy_base::value::near;
+use seaworthy_model::ObjectSet;
+use seaworthy_model::graph::{OBJECT_STORE_HOST, TLS_HOST};
+use seaworthy_project::source::Scripts;
 
 /// Upper limit of the names that are compared with one missing name, to bound the work on hostile input.
 const MAX_COMPARED: usize = 1024;

@@ -6,13 +6,13 @@
 use std::cell::RefCell;
 
 use rustc_hash::FxHashMap;
+use seaworthy_engine::engine::Engine;
+use seaworthy_engine::{Rule, RuleViolation, Target};
+use seaworthy_model::{Object, ObjectSet};
+use seaworthy_yaml::Node;
 
 use super::Linter;
 use super::file_policy::SetPolicies;
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::engine::Engine;
-use crate::rule::{Rule, RuleViolation, Target};
-use crate::yaml::Node;
 
 /// Upper limit for the items of an object that are in long lists and mappings.
 const MAX_ITEMS: usize = 1500;

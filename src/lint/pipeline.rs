@@ -6,22 +6,25 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
 
 use rayon::prelude::*;
+use seaworthy_base::files::ProjectFiles;
+use seaworthy_base::finding::Report;
+use seaworthy_base::span::SourceId;
+use seaworthy_model::ObjectSet;
+use seaworthy_project::source::{Discovery, GitSnapshot, Project, resolved};
 
 use super::charts::Charts;
 use super::comparison::Base;
 use super::file_set::FileSet;
 use super::history::History;
-use super::kinds::{self, DefinitionScan};
+use super::kinds::{
+    DefinitionScan, {self},
+};
 use super::load::{parse, read};
 use super::purpose::Purposes;
 use super::rendered::{KnownFile, Rendered};
 use super::report_builder::ReportBuilder;
 use super::requested::RequestedPaths;
 use super::{Linter, Loaded, Observer, PlaceOf, coverage, set, visibility};
-use crate::finding::Report;
-use crate::manifest::ObjectSet;
-use crate::source::{Discovery, GitSnapshot, Project, ProjectFiles, resolved};
-use crate::span::SourceId;
 
 /// How many sets are checked before their results are merged. Until then, the results take twice the memory.
 const BATCH_SIZE: usize = 256;

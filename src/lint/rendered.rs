@@ -4,16 +4,17 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-
-use super::{Input, Linter};
-use crate::finding::FilePurpose;
-use crate::render::{
+use seaworthy_base::files::ProjectFiles;
+use seaworthy_base::finding::FilePurpose;
+use seaworthy_base::span::SourceId;
+use seaworthy_project::render::{
     Candidate, RenderCache, Renderer, Rendering, Repositories, Resource, Root, Settings, Start,
     Unit, ValuesFile,
 };
-use crate::source::{Project, ProjectFiles, SourceKind, is_kustomization, syntax_of};
-use crate::span::SourceId;
-use crate::yaml::Syntax;
+use seaworthy_project::source::{Project, SourceKind, is_kustomization, syntax_of};
+use seaworthy_yaml::Syntax;
+
+use super::{Input, Linter};
 
 /// Everything that was rendered in one run.
 pub(super) struct Rendered<'p> {
@@ -131,7 +132,7 @@ impl<'p> Rendered<'p> {
         let values = linter.values.iter().map(|(file, text)| ValuesFile {
             path: project
                 .path_of(file)
-                .unwrap_or_else(|| crate::source::shown(file)),
+                .unwrap_or_else(|| seaworthy_project::source::shown(file)),
             text: text.clone(),
         });
         let settings = Settings {

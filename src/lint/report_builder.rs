@@ -1,12 +1,14 @@
 //! Merges the results of all file sets into one sorted report.
 
 use rustc_hash::FxHashSet;
+use seaworthy_base::finding::{Coverage, Entry, Finding, Report};
 
-use super::directives::{self, Used};
+use super::directives::{
+    Used, {self},
+};
 use super::mask::Secrets;
 use super::object_index::ObjectIndex;
 use super::{Linter, SetResult, finding_builder, merge, unused_ignores};
-use crate::finding::{Coverage, Entry, Finding, Report};
 
 /// The results of the sets so far.
 #[derive(Debug, Default)]

@@ -3,13 +3,13 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use rustc_hash::FxHashSet;
+use seaworthy_base::finding::{Finding, Report};
+use seaworthy_base::span::SourceId;
+use seaworthy_project::source::Discovery;
 
 use super::SetResult;
 use super::file_set::FileSet;
 use super::rendered::Rendered;
-use crate::finding::{Finding, Report};
-use crate::source::Discovery;
-use crate::span::SourceId;
 
 /// The files that the user wants findings for.
 pub(super) struct RequestedPaths<'d> {

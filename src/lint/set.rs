@@ -5,11 +5,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
+use seaworthy_api::CustomKinds;
+use seaworthy_base::finding::{Class, Concern, Confidence, Entry, FileSetInfo, Outcome, Violation};
+use seaworthy_base::span::{Location, SourceId};
+use seaworthy_engine::engine::Engine;
+use seaworthy_engine::{Reads, Rule, RuleViolation};
+use seaworthy_model::change::Deployer;
+use seaworthy_model::{ChartValues, ComponentViews, ObjectSet};
+use seaworthy_project::source::SourceKind;
+use seaworthy_yaml::Tree;
 
 use super::file_policy::SetPolicies;
 use super::file_set::{DuplicateObject, FileSet, GroupedBy};
 use super::finding_builder::FindingBuilder;
-
 use super::load::{as_written, describe_renderings, object_set, values_files};
 use super::mask::Secrets;
 use super::object_index::ObjectIndex;
@@ -21,15 +29,6 @@ use super::{
     Input, Linter, PlaceOf, SetResult, chart_view, coverage, diagnostics, directives, history,
     oversized,
 };
-use crate::finding::{Class, Concern, Confidence, Entry, FileSetInfo, Outcome, Violation};
-use crate::manifest::change::Deployer;
-use crate::manifest::{ChartValues, ComponentViews, ObjectSet};
-use crate::rule::engine::Engine;
-use crate::rule::{Reads, Rule, RuleViolation};
-use crate::schema::CustomKinds;
-use crate::source::SourceKind;
-use crate::span::{Location, SourceId};
-use crate::yaml::Tree;
 
 /// Passes a set to a [`super::Observer`].
 pub(super) type Show<'s> = dyn FnMut(&ObjectSet<'_>, &str, &PlaceOf<'_>) + 's;

@@ -4,15 +4,15 @@ use std::hash::BuildHasher;
 use std::sync::{Arc, OnceLock};
 
 use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
+use seaworthy_base::finding::ObjectName;
+use seaworthy_base::span::{Location, SourceId};
+use seaworthy_model::change::{Deployer, Previous, holds_data, identity};
+use seaworthy_model::{Object, ObjectSet, objects};
+use seaworthy_project::source::SourceKind;
+use seaworthy_yaml::{Syntax, Tree};
 
 use super::file_set::{FileSet, GroupedBy};
 use super::{Input, PlaceOf};
-use crate::finding::ObjectName;
-use crate::manifest::change::{Deployer, Previous, holds_data, identity};
-use crate::manifest::{Object, ObjectSet, objects};
-use crate::source::SourceKind;
-use crate::span::{Location, SourceId};
-use crate::yaml::{Syntax, Tree};
 
 /// Reads a file of the work tree, by the path that reports show.
 pub(super) type ReadToday<'r> = dyn Fn(&str) -> Option<String> + 'r;

@@ -1,14 +1,14 @@
 //! Maps locations in rendered text to the characters that the user can edit.
 
 use rustc_hash::FxHashMap;
+use seaworthy_base::finding::{Class, Label, Violation};
+use seaworthy_base::span::{Location, OriginId, OriginRole, SourceId, Span, narrow};
+use seaworthy_model::ObjectSet;
+use seaworthy_project::render::Rendering;
+use seaworthy_yaml::Node;
 
 use super::Input;
 use super::rendered::{Part, Rendered};
-use crate::finding::{Class, Label, Violation};
-use crate::manifest::ObjectSet;
-use crate::render::Rendering;
-use crate::span::{Location, OriginId, OriginRole, SourceId, Span, narrow};
-use crate::yaml::Node;
 
 /// The origins of the rendered texts of one set. All locations refer to the inputs of that set.
 pub(super) struct SourceMap<'a> {
@@ -390,7 +390,7 @@ impl MappedText<'_> {
             .as_ref()
             .filter(|_| !self.rendering.removals.is_empty())?;
         let parent = root
-            .at(&crate::manifest::pointer_to(root, violation.node?))?
+            .at(&seaworthy_model::pointer_to(root, violation.node?))?
             .span();
         // The innermost mapping that contains the parent is the parent itself, but their spans differ in blanks.
         let is_parent = |span: Span| {

@@ -1,11 +1,13 @@
 //! What a kustomization that cannot be built would have changed in its files. Findings about those fields have no proof.
 
+use seaworthy_base::files::ProjectFiles;
+use seaworthy_base::finding::{Concern, Violation};
+use seaworthy_base::value::path::join;
+use seaworthy_model::{Object, pointer_to};
+use seaworthy_project::source::{Project, SourceKind, resolved};
+use seaworthy_yaml::{Node, Tree};
+
 use super::Input;
-use crate::finding::{Concern, Violation};
-use crate::manifest::{Object, pointer_to};
-use crate::source::{Project, ProjectFiles, SourceKind, resolved};
-use crate::value::path::join;
-use crate::yaml::{Node, Tree};
 
 /// The patches, images, replicas and replacements of the kustomizations of a set.
 #[derive(Default)]

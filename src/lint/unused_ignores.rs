@@ -1,10 +1,13 @@
 //! Reports `ignore` entries of the configuration that are invalid, expired or unused.
 
+use seaworthy_base::finding::{Finding, ResolvedLocation};
+
 use super::Linter;
-use super::directives::{self, UNUSED};
+use super::directives::{
+    UNUSED, {self},
+};
 use super::finding_builder::of_rule;
 use crate::config::{AcceptedWord, IgnoreEntry, Policy};
-use crate::finding::{Finding, ResolvedLocation};
 
 /// Reports every selector as unused that could be. The report builder drops the findings for those that were used.
 pub(super) fn findings(linter: &Linter<'_>) -> Vec<Finding> {
@@ -61,7 +64,7 @@ fn finding(
 ) -> Option<Finding> {
     let rule = directives::rule(linter)?;
     let is_wanted = policy.selection.enables(rule, linter.rules, Some(case));
-    let violation = directives::violation(crate::span::Location::default(), case, message);
+    let violation = directives::violation(seaworthy_base::span::Location::default(), case, message);
     let severity = policy.severities.of(rule, linter.rules, &violation);
     is_wanted.then(|| Finding {
         case: Some(case.into()),

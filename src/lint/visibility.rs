@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
-use super::Linter;
-use crate::finding::{
+use seaworthy_base::finding::{
     Concern, Confidence, Evidence, Finding, Hidden, Purpose, Related, Report, Severity,
     Suppression, SuppressionKind,
 };
+
+use super::Linter;
 
 /// Fills in [`Finding::hidden`]. `existing` has, for each finding, the evidence that the change under review did not cause it.
 pub(super) fn decide(

@@ -3,14 +3,16 @@
 use std::collections::{BTreeMap, HashSet};
 use std::path::{Path, PathBuf};
 
+use seaworthy_base::files::Lines;
+use seaworthy_base::finding::{Applicability, Finding, Report};
+use seaworthy_engine::fix::{self};
+use seaworthy_project::source::resolved;
 use serde_json::{Value, json};
 
 use super::client::{Client, FIX_ALL, QUICK_FIX, Range};
 use super::workspace::{Project, Workspace};
 use super::{diagnostics, suppression};
-use crate::finding::{Applicability, Finding, Report};
-use crate::fix::{self, Fixer};
-use crate::source::{Lines, resolved};
+use crate::fixer::Fixer;
 
 /// Takes the place of the reason in editors that cannot ask for it.
 const PLACEHOLDER: &str = "TODO: give a reason";

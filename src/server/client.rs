@@ -1,10 +1,11 @@
 //! The editor's capabilities, settings and unit of columns.
 
+use seaworthy_base::finding::{
+    Finding, Reason, ResolvedLocation, {self},
+};
+use seaworthy_report::{Show, View};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-
-use crate::finding::{self, Finding, Reason, ResolvedLocation};
-use crate::report::{Show, View};
 
 pub(super) const QUICK_FIX: &str = "quickfix";
 pub(super) const FIX_ALL: &str = "source.fixAll.seaworthy";

@@ -2,14 +2,14 @@
 
 use std::path::Path;
 
+use seaworthy_base::finding::{Concern, Finding, Related, Severity};
+use seaworthy_report::markdown::cell;
+use seaworthy_rules::embedded;
 use serde_json::{Value, json};
 
 use super::client::{Client, Overlap, Range};
 use super::suppression::is_template;
 use super::workspace::{Project, Workspace};
-use crate::finding::{Concern, Finding, Related, Severity};
-use crate::report::markdown::cell;
-use crate::rule::embedded;
 
 const SCHEMA_RULES: [&str; 3] = ["field-unknown", "schema-violated", "scalar-type-ambiguous"];
 

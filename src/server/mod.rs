@@ -11,9 +11,13 @@ mod uri;
 mod workspace;
 
 use std::collections::{BTreeMap, VecDeque};
-use std::io::{self, BufRead, Write};
+use std::io::{
+    BufRead, Write, {self},
+};
 use std::path::PathBuf;
-use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
+use std::sync::mpsc::{
+    Receiver, RecvTimeoutError, {self},
+};
 use std::thread;
 use std::time::Duration;
 
@@ -227,7 +231,7 @@ impl Server<'_> {
         let path = uri::to_path(params["textDocument"]["uri"].as_str()?);
         self.workspace.check();
         Some(
-            path.map(|path| crate::source::resolved(&path))
+            path.map(|path| seaworthy_project::source::resolved(&path))
                 .unwrap_or_default(),
         )
     }

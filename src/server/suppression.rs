@@ -2,11 +2,11 @@
 
 use std::path::Path;
 
-use crate::finding::Finding;
-use crate::fix::descend;
-use crate::source::{shown, syntax_of};
-use crate::span::Span;
-use crate::yaml::{Kind, Syntax, Tree};
+use seaworthy_base::finding::Finding;
+use seaworthy_base::span::Span;
+use seaworthy_engine::fix::descend;
+use seaworthy_project::source::{shown, syntax_of};
+use seaworthy_yaml::{Kind, Syntax, Tree};
 
 /// A line to insert. The reason goes between its two parts.
 pub(super) struct Comment {

@@ -2,8 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::source::shown;
-use crate::value::path::{percent_decode, percent_encode};
+use seaworthy_base::value::path::{percent_decode, percent_encode};
+use seaworthy_project::source::shown;
 
 /// `None` for other schemes, such as `untitled:` and `git:`.
 pub(super) fn to_path(uri: &str) -> Option<PathBuf> {

@@ -6,10 +6,11 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use seaworthy_base::finding::{Finding, Outcome, Problem, Report};
+use seaworthy_project::source::{Buffers, repository, resolved};
+
 use super::uri;
 use crate::config::Options;
-use crate::finding::{Finding, Outcome, Problem, Report};
-use crate::source::{Buffers, repository, resolved};
 
 /// Checks one project in the current directory, as `seaworthy check` does. It can keep caches between calls.
 ///

@@ -1,9 +1,10 @@
 //! Reads suppressions from annotations. Unlike comments, they survive rendering.
 
+use seaworthy_base::span::{Location, SourceId, Span};
+use seaworthy_model::ObjectSet;
+use seaworthy_yaml::Node;
+
 use super::{Directive, DirectiveScope, RuleSelector, wording};
-use crate::manifest::ObjectSet;
-use crate::span::{Location, SourceId, Span};
-use crate::yaml::Node;
 
 /// Applies to the whole object.
 const OBJECT: &str = "seaworthy/ignore";

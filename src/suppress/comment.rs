@@ -1,11 +1,12 @@
 //! Reads suppressions from comments: `# seaworthy: ignore[id] reason`, and the forms of other linters.
 
+use seaworthy_base::span::{Location, SourceId, Span};
+use seaworthy_base::value::near;
+use seaworthy_model::ObjectSet;
+use seaworthy_rules::canonical_peer_id;
+use seaworthy_yaml::Tree;
+
 use super::{Directive, DirectiveScope, RuleSelector, wording};
-use crate::manifest::ObjectSet;
-use crate::rule::canonical_peer_id;
-use crate::span::{Location, SourceId, Span};
-use crate::value::near;
-use crate::yaml::Tree;
 
 /// Collects the directives in the comments of a file.
 pub(super) fn marks(

@@ -1,9 +1,9 @@
 //! Finds the directives near a location, so that a file with many suppressions takes linear time.
 
 use rustc_hash::FxHashMap;
+use seaworthy_base::span::{Location, SourceId};
 
 use super::{Directive, DirectiveScope};
-use crate::span::{Location, SourceId};
 
 /// The size of a block, in bytes.
 const BLOCK: u32 = 1024;

@@ -5,12 +5,13 @@ mod comment;
 mod index;
 mod wording;
 
-use crate::finding::Violation;
-use crate::manifest::ObjectSet;
-use crate::rule::{Rule, has_peer_id};
-use crate::span::{Location, SourceId, Span};
-use crate::value::Date;
-use crate::yaml::Tree;
+use seaworthy_base::finding::Violation;
+use seaworthy_base::span::{Location, SourceId, Span};
+use seaworthy_base::value::Date;
+use seaworthy_engine::Rule;
+use seaworthy_model::ObjectSet;
+use seaworthy_rules::has_peer_id;
+use seaworthy_yaml::Tree;
 
 pub use comment::in_template;
 pub use index::DirectiveIndex;

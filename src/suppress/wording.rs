@@ -1,8 +1,9 @@
 //! Parses the text of a directive: comma-separated IDs, `until=YYYY-MM-DD` and the reason.
 
+use seaworthy_base::span::Span;
+use seaworthy_base::value::Date;
+
 use super::{RuleSelector, Until};
-use crate::span::Span;
-use crate::value::Date;
 
 /// Splits a comma-separated list. `start` is its byte offset in the source.
 pub(super) fn words(list: &str, start: usize) -> Vec<RuleSelector> {

@@ -3,10 +3,13 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use seaworthy_base::finding::{Finding, Hidden, Report, Severity};
+
 use super::area::{Area, Question};
 use super::set_survey::{Answer, Gap, NO_CLASS, SetSurvey};
-use super::verdict::{self, AreaCounts, Assessment};
-use crate::finding::{Finding, Hidden, Report, Severity};
+use super::verdict::{
+    AreaCounts, Assessment, {self},
+};
 
 /// The report on one area.
 #[derive(Debug)]

@@ -2,16 +2,15 @@
 
 use std::io;
 
-use super::Survey;
+use seaworthy_base::finding::Severity;
+use seaworthy_report::{rule_url, severity_word, xml};
+
 use super::area::Question;
 use super::area_report::{AreaReport, RuleFindings};
-use super::layout;
 use super::set_survey::{Answer, SourceLine};
-use super::svg;
 use super::text::{NOTHING, place};
 use super::verdict::Verdict;
-use crate::finding::Severity;
-use crate::report::{rule_url, severity_word, xml};
+use super::{Survey, layout, svg};
 
 const STYLE: &str = include_str!("style.css");
 

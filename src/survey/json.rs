@@ -2,12 +2,12 @@
 
 use std::io;
 
+use seaworthy_report::severity_word;
 use serde_json::{Value, json};
 
 use super::Survey;
 use super::area_report::{AreaReport, RuleFindings};
 use super::set_survey::{Answer, SourceLine};
-use crate::report::severity_word;
 
 /// The format version. It increases when a field is removed or changes its meaning.
 const VERSION: u32 = 1;

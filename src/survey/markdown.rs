@@ -2,13 +2,14 @@
 
 use std::io;
 
+use seaworthy_report::markdown::{cell, link};
+use seaworthy_report::{rule_url, severity_word, title};
+
 use super::Survey;
 use super::area_report::{AreaReport, RuleFindings};
 use super::set_survey::Answer;
 use super::text::{NOTHING, locations, place};
 use super::verdict::Verdict;
-use crate::report::markdown::cell;
-use crate::report::{markdown::link, rule_url, severity_word, title};
 
 /// Writes the verdict, the overview, the areas, the gaps, and the graph as a table.
 pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()> {

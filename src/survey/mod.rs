@@ -18,7 +18,7 @@ mod verdict;
 
 use std::io;
 
-use crate::finding::{Entry, Outcome, Report};
+use seaworthy_base::finding::{Entry, Outcome, Report};
 
 pub use answers::collect;
 pub use area::{Area, Question};

@@ -9,7 +9,7 @@ use super::area::{Area, Question};
 /// A line of a file.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SourceLine {
-    /// As in [`crate::finding::ResolvedLocation::path`].
+    /// As in [`seaworthy_base::finding::ResolvedLocation::path`].
     pub path: Arc<str>,
     /// The 1-based line number.
     pub line: u32,

@@ -4,10 +4,11 @@
 
 use std::io;
 
+use seaworthy_report::xml;
+
 use super::dependencies::DependencyGraph;
 use super::layout::{Arrow, Drawing, Node};
 use super::set_survey::{Part, Reason};
-use crate::report::xml;
 
 /// The size of a box.
 const WIDTH: usize = 216;

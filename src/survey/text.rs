@@ -2,15 +2,16 @@
 
 use std::io;
 
+use seaworthy_base::finding::Severity;
+use seaworthy_report::paint::Paint;
+use seaworthy_report::wrap::wrap;
+use seaworthy_report::{severity_word, visible};
+
 use super::area::Question;
 use super::area_report::{AreaReport, RuleFindings};
 use super::set_survey::{Answer, SourceLine};
 use super::verdict::Verdict;
 use super::{Screen, Survey};
-use crate::finding::Severity;
-use crate::report::paint::Paint;
-use crate::report::wrap::wrap;
-use crate::report::{severity_word, visible};
 
 /// The maximum number of findings per rule, answers per question, or locations per answer.
 const MAX_COUNT: usize = 3;

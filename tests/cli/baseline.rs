@@ -5,7 +5,7 @@ use std::path::Path;
 
 use tempfile::TempDir;
 
-use crate::{folder, seaworthy};
+use super::{folder, seaworthy};
 
 const DEPLOYMENT: &str = "\
 apiVersion: apps/v1
@@ -279,7 +279,7 @@ fn the_default_baseline_applies_automatically() {
 
 #[test]
 fn the_configured_path_is_relative_to_the_configuration() {
-    let disk = known(&[("web.yaml", DEPLOYMENT), ("apps/sound.yaml", crate::SOUND)]);
+    let disk = known(&[("web.yaml", DEPLOYMENT), ("apps/sound.yaml", super::SOUND)]);
     fs::write(
         disk.path().join("seaworthy.yaml"),
         "select: [host-pid]\nbaseline: seaworthy-baseline.json\n",
@@ -340,7 +340,7 @@ fn an_invalid_baseline_is_reported_with_its_location() {
     for (text, words) in cases {
         let disk = folder(&[
             ("seaworthy-baseline.json", text),
-            ("sound.yaml", crate::SOUND),
+            ("sound.yaml", super::SOUND),
         ]);
         let ran = seaworthy()
             .inside(&disk)
@@ -350,7 +350,7 @@ fn an_invalid_baseline_is_reported_with_its_location() {
             .complains(words)
             .complains("seaworthy-baseline.json");
     }
-    let disk = folder(&[("sound.yaml", crate::SOUND)]);
+    let disk = folder(&[("sound.yaml", super::SOUND)]);
     let ran = seaworthy()
         .inside(&disk)
         .check(["--baseline", "nowhere.json"])

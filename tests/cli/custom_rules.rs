@@ -3,10 +3,10 @@
 use std::fs;
 use std::path::Path;
 
+use seaworthy_testing::shell::Ran;
 use tempfile::TempDir;
 
-use crate::shell::Ran;
-use crate::{folder, seaworthy};
+use super::{folder, seaworthy};
 
 /// A rule about the label `team` of anything.
 const RULE: &str = "\

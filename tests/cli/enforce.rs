@@ -1,8 +1,9 @@
 //! A pull request cannot get an object past `enforce`, and an honest one is not stopped.
 
-use crate::shell::Ran;
-use crate::since::Repository;
-use crate::{SOUND, folder, seaworthy};
+use seaworthy_testing::shell::Ran;
+
+use super::since::Repository;
+use super::{SOUND, folder, seaworthy};
 
 const CENTRAL: &str = "enforce: [privileged-container, host-path-sensitive]\nfail-on-gaps: true\n";
 const POD: &str = "\

@@ -1,7 +1,7 @@
 //! A finding is new only if the change causes it.
 
-use crate::purposes::flux;
-use crate::since::Repository;
+use super::purposes::flux;
+use super::since::Repository;
 
 const SINCE: [&str; 3] = ["--since", "HEAD", "--all"];
 

@@ -4,7 +4,7 @@ use std::fs;
 
 use serde_json::Value;
 
-use crate::{folder, seaworthy};
+use super::{folder, seaworthy};
 
 /// Has characters of three, two and four bytes before the finding.
 const WIDE: &str = "apiVersion: v1\r\nkind: Pod\r\nmetadata: {name: web}\r\nspec: {hostname: \"w\u{e9}b\u{1f6a2}\u{2192}\", hostPID: true, containers: [{name: web, image: 'web:1.0'}]}\r\n";
@@ -19,7 +19,7 @@ fn columns() -> (usize, usize) {
     )
 }
 
-fn wide(format: &str) -> crate::shell::Ran {
+fn wide(format: &str) -> seaworthy_testing::shell::Ran {
     seaworthy()
         .check([
             "-",
@@ -264,7 +264,7 @@ fn a_long_list_starts_with_errors_and_folds_by_rule() {
     let pods = ["a", "b", "c", "d", "e", "f", "g", "h", "i"]
         .map(|name| pod(name, false))
         .concat();
-    let project = crate::folder(&[
+    let project = super::folder(&[
         ("a.yaml", &pods),
         ("b.yaml", &pods),
         ("z.yaml", &pod("z", true)),

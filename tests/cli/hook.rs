@@ -1,14 +1,14 @@
 //! The hooks of `.pre-commit-hooks.yaml`, run by the real pre-commit with the program that is already built.
 
 use std::path::Path;
-use std::process::Command;
 use std::{env, iter};
 
+use seaworthy_testing::needs_program;
+use seaworthy_testing::shell::{Ran, typed};
 use tempfile::TempDir;
 
-use crate::SOUND;
-use crate::shell::{Ran, typed};
-use crate::since::Repository;
+use super::SOUND;
+use super::since::Repository;
 
 const POD: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec:\n  hostPID: true\n  containers: [{name: web, image: 'web:1.0.0'}]\n";
 
@@ -20,16 +20,7 @@ struct Hooked {
 }
 
 impl Hooked {
-    #[expect(clippy::print_stderr, reason = "a skipped test says so")]
-    fn new() -> Option<Self> {
-        if Command::new("pre-commit")
-            .arg("--version")
-            .output()
-            .is_err()
-        {
-            eprintln!("skipped: pre-commit is not installed");
-            return None;
-        }
+    fn new() -> Self {
         let hooks = Repository::of(&[(
             ".pre-commit-hooks.yaml",
             include_str!("../../.pre-commit-hooks.yaml"),
@@ -39,14 +30,14 @@ impl Hooked {
             "repos: [{{repo: {path:?}, rev: '{}', hooks: [{{id: seaworthy-system}}, {{id: seaworthy-all-system}}]}}]\n",
             commit.trim()
         );
-        Some(Self {
+        Self {
             shop: Repository::of(&[
                 (".pre-commit-config.yaml", &configuration),
                 ("app/sound.yaml", SOUND),
             ]),
             _hooks: hooks,
             home: tempfile::tempdir().unwrap(),
-        })
+        }
     }
 
     fn run(&self, args: &[&str]) -> Ran {
@@ -68,8 +59,9 @@ impl Hooked {
 }
 
 #[test]
+#[needs_program("pre-commit")]
 fn a_new_error_stops_the_commit_and_an_old_one_is_not_passed_in_silence() {
-    let Some(hooked) = Hooked::new() else { return };
+    let hooked = Hooked::new();
     hooked.stage(&[("app/pod.yaml", POD)]);
     hooked.run(&["seaworthy-system"]).exits(1).says("host-pid");
     hooked.shop.commit("error");
@@ -84,8 +76,9 @@ fn a_new_error_stops_the_commit_and_an_old_one_is_not_passed_in_silence() {
 }
 
 #[test]
+#[needs_program("pre-commit")]
 fn a_range_of_commits_is_checked_even_if_its_end_is_not_checked_out() {
-    let Some(hooked) = Hooked::new() else { return };
+    let hooked = Hooked::new();
     let range = |from, to| hooked.run(&["seaworthy-system", "--from-ref", from, "--to-ref", to]);
     hooked
         .shop
@@ -106,8 +99,9 @@ fn a_range_of_commits_is_checked_even_if_its_end_is_not_checked_out() {
 }
 
 #[test]
+#[needs_program("pre-commit")]
 fn changed_files_that_cannot_be_checked_are_named() {
-    let Some(hooked) = Hooked::new() else { return };
+    let hooked = Hooked::new();
     let template = "apiVersion: v1\nkind: {{ kind }}\n";
     hooked.stage(&[
         ("old/pod.yaml.j2", template),

@@ -4,10 +4,10 @@ use std::fs;
 use std::path::Path;
 
 use seaworthy::config::Configuration;
-use seaworthy::rule::embedded;
+use seaworthy_rules::embedded;
+use seaworthy_testing::shell::Ran;
 
-use crate::shell::Ran;
-use crate::{SOUND, folder, seaworthy};
+use super::{SOUND, folder, seaworthy};
 
 /// Imports these files, checks that the result is valid, and returns the output.
 fn import(files: &[(&str, &str)], args: &[&str]) -> Ran {

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::{SOUND, folder, seaworthy};
+use super::{SOUND, folder, seaworthy};
 
 /// A Pod that violates `host-pid`.
 const POD: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {hostPID: true, containers: [{name: web, image: 'web:1.0'}]}\n";

@@ -1,8 +1,8 @@
 //! Configuration files in subdirectories.
 
-use crate::folder;
-use crate::seaworthy;
-use crate::shell::Ran;
+use seaworthy_testing::shell::Ran;
+
+use super::{folder, seaworthy};
 
 /// A pod that sees the processes of its node, with an image of Docker Hub.
 const POD: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec:\n  hostPID: true\n  containers: [{name: web, image: web:1.0.0}]\n";

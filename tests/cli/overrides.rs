@@ -1,7 +1,8 @@
 //! Overrides for specific files and objects.
 
-use crate::shell::Ran;
-use crate::{folder, seaworthy};
+use seaworthy_testing::shell::Ran;
+
+use super::{folder, seaworthy};
 
 /// A pod of two containers that are privileged, in a namespace, with a label.
 fn pod(name: &str, namespace: &str, label: &str) -> String {

@@ -2,8 +2,10 @@
 
 use std::process::Command;
 
-use crate::shell::typed;
-use crate::{folder, seaworthy};
+use seaworthy_testing::needs_program;
+use seaworthy_testing::shell::typed;
+
+use super::{folder, seaworthy};
 
 #[test]
 fn a_page_by_id() {
@@ -139,17 +141,14 @@ fn kubectl_finds_it_under_its_own_name() {
 }
 
 #[test]
+#[needs_program("bash")]
 #[cfg(unix)]
-#[expect(clippy::print_stderr, reason = "says that it skips")]
 fn bash_reads_its_completions() {
     let script = seaworthy().args(["completions", "bash"]).run().stdout;
     let disk = folder(&[("complete.bash", script.as_str())]);
-    match Command::new("bash")
+    let status = Command::new("bash")
         .arg("-n")
         .arg(disk.path().join("complete.bash"))
-        .status()
-    {
-        Ok(status) => assert!(status.success()),
-        Err(error) => eprintln!("skipped: bash: {error}"),
-    }
+        .status();
+    assert!(status.unwrap().success());
 }

@@ -3,9 +3,10 @@
 use std::path::Path;
 use std::process::Command;
 
-use crate::shell::{Ran, Typed};
-use crate::{folder, seaworthy};
+use seaworthy_testing::shell::{Ran, Typed};
 use tempfile::TempDir;
+
+use super::{folder, seaworthy};
 
 /// A Deployment whose pods have a label, with an account.
 fn deployment(label: &str, account: &str) -> String {

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::since::Repository;
+use super::since::Repository;
 
 /// It has data on a `hostPath`, no probes and no limits.
 const POD: &str = "apiVersion: v1

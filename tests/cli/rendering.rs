@@ -1,7 +1,8 @@
 //! Findings in what kustomize, Flux and Argo CD build, and the places that they point at.
 
-use crate::shell::Ran;
-use crate::{SOUND, folder, seaworthy};
+use seaworthy_testing::shell::Ran;
+
+use super::{SOUND, folder, seaworthy};
 
 /// The tag is at 11:39, the name of the container at 10:11.
 pub(crate) const WEB: &str = "apiVersion: apps/v1

@@ -3,11 +3,11 @@
 use std::fs;
 use std::path::Path;
 
-use seaworthy::report::Format;
+use seaworthy_report::Format;
 use tempfile::TempDir;
 
-use crate::suppression::{deployment, routes};
-use crate::{folder, seaworthy};
+use super::suppression::{deployment, routes};
+use super::{folder, seaworthy};
 
 const WORDS: &str = "privileged-container,suppression-ineffective";
 /// The finding's message.

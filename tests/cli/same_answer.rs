@@ -5,12 +5,12 @@
 use std::collections::BTreeSet;
 use std::{env, fs};
 
-use seaworthy::checks;
-use seaworthy::rule::{Example, embedded, example};
+use seaworthy_engine::{Example, example};
+use seaworthy_rules::embedded;
+use seaworthy_testing::shell::Ran;
 
-use crate::seaworthy;
-use crate::shell::Ran;
-use crate::since::Repository;
+use super::seaworthy;
+use super::since::Repository;
 
 const PROSE: &str =
     "# This is deliberate: a disposable dummy for a single node, please replace it.";
@@ -103,7 +103,7 @@ fn examples(directory: &str, has_prose: bool) -> Vec<(String, String)> {
         1
     };
     let mut files = Vec::new();
-    for rule in checks::rules().unwrap() {
+    for rule in seaworthy_rules::rules().unwrap() {
         let examples = embedded::whole(&rule.id).unwrap().examples.bad;
         for (index, example) in examples.into_iter().take(count).enumerate() {
             let (main, text, others) = match example {

@@ -1,6 +1,6 @@
 //! User-supplied schemas.
 
-use crate::{folder, seaworthy};
+use super::{folder, seaworthy};
 
 const WIDGET: &str = "apiVersion: example.org/v1\nkind: Widget\nmetadata: { name: web }\nspec: { size: huge, colour: red, weight: 0 }\n";
 

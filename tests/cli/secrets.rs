@@ -1,6 +1,6 @@
 //! Secret values never appear in the output, whether they are in a Secret or elsewhere.
 
-use crate::{folder, seaworthy};
+use super::{folder, seaworthy};
 
 const FORMATS: [&str; 5] = ["full", "concise", "json", "sarif", "github"];
 
@@ -106,7 +106,7 @@ fn in_no_format() {
 #[track_caller]
 fn assert_masked(files: &[(&str, &str)], select: &str, file: &str) {
     let disk = folder(files);
-    let formats = seaworthy::report::Format::ALL.iter();
+    let formats = seaworthy_report::Format::ALL.iter();
     let ran = seaworthy()
         .inside(&disk)
         .check(["--select", select, "--show", "info,coverage"])
@@ -220,7 +220,7 @@ fn in_a_file_that_is_not_utf_8() {
 fn in_a_summary_of_changes() {
     let objects = "apiVersion: acme.example/v1\nkind: Shop\nmetadata: {name: a}\nspec:\n  secret: {stringData: {version: OLD}}
   version: https://shop:OLD@git.example\n";
-    let shop = crate::since::Repository::of(&[("a.yaml", &objects.replace("OLD", "Walrus2a"))]);
+    let shop = super::since::Repository::of(&[("a.yaml", &objects.replace("OLD", "Walrus2a"))]);
     shop.write(&[("a.yaml", &objects.replace("OLD", "Walrus2b"))]);
     shop.check(&["--since", "HEAD", "-o", "markdown=-", "-o", "json=-"])
         .says("spec.version")

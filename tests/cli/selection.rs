@@ -1,6 +1,6 @@
 //! Which rules run.
 
-use crate::seaworthy;
+use super::seaworthy;
 
 /// Returns the rules that report findings in the shop with these flags.
 fn found<const N: usize>(flags: [&str; N]) -> Vec<String> {

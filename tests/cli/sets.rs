@@ -1,6 +1,6 @@
 //! File sets and references between them.
 
-use crate::{folder, seaworthy};
+use super::{folder, seaworthy};
 
 /// A pod that runs under an account.
 const POD: &str = "apiVersion: v1

@@ -4,10 +4,10 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use seaworthy_testing::shell::Ran;
 use tempfile::TempDir;
 
-use crate::seaworthy;
-use crate::shell::Ran;
+use super::seaworthy;
 
 /// A repository, and its work tree.
 pub(crate) struct Repository(TempDir);
@@ -677,7 +677,7 @@ fn unreadable_input_is_reported() {
 
 #[test]
 fn a_finding_is_new_when_it_spreads_to_another_overlay() {
-    use crate::rendering::{BASE, NORTH, PINNED, WEB};
+    use super::rendering::{BASE, NORTH, PINNED, WEB};
     let repository = Repository::of(&[BASE, ("base/web.yaml", WEB), NORTH, PINNED]);
     repository.edit(PINNED.0, "1.0.0", "1.0.1");
     repository.hook().keeps_quiet_about("image-tag-mutable");
@@ -687,7 +687,7 @@ fn a_finding_is_new_when_it_spreads_to_another_overlay() {
 
 #[test]
 fn a_changed_base_shows_what_it_breaks_in_an_overlay() {
-    use crate::rendering::{BASE, WEB};
+    use super::rendering::{BASE, WEB};
     let overlay = "resources: [../base]\nreplicas: [{name: web, count: 3}]\n";
     let repository = Repository::of(&[
         BASE,
@@ -712,7 +712,7 @@ fn the_input_of_a_generator_counts_as_a_change() {
 #[test]
 fn a_changed_helper_leads_to_the_releases_of_its_chart() {
     let release = "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: web}\nspec:\n  chart: {spec: {chart: ./web, sourceRef: {kind: GitRepository, name: shop}}}\n";
-    let template = crate::rendering::WEB.replace("latest", "{{ include \"tag\" . }}");
+    let template = super::rendering::WEB.replace("latest", "{{ include \"tag\" . }}");
     let repository = Repository::of(&[
         ("release.yaml", release),
         (

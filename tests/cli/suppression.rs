@@ -1,7 +1,8 @@
 //! Suppression comments and annotations.
 
-use crate::seaworthy;
-use crate::shell::Ran;
+use seaworthy_testing::shell::Ran;
+
+use super::seaworthy;
 
 fn pod(above: &str, behind: &str) -> String {
     format!(

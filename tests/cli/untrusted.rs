@@ -274,7 +274,10 @@ fn a_fix_that_is_killed_leaves_no_file_behind() {
         "ulimit -c 0; ulimit -f 4; exec \"$0\" check --fix",
         env!("CARGO_BIN_EXE_seaworthy"),
     ];
-    let ran = crate::shell::typed("sh").inside(&disk).args(script).run();
+    let ran = seaworthy_testing::shell::typed("sh")
+        .inside(&disk)
+        .args(script)
+        .run();
     assert!(matches!(ran.code, None | Some(2)), "{}", ran.stderr);
     assert_eq!(std::fs::read_dir(&disk).unwrap().count(), 1);
     assert_eq!(

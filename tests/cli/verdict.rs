@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::{SOUND, folder, seaworthy};
+use super::{SOUND, folder, seaworthy};
 
 #[test]
 fn nothing_found_is_0() {

@@ -1,6 +1,6 @@
 //! Target versions of Kubernetes.
 
-use crate::{folder, seaworthy};
+use super::{folder, seaworthy};
 
 const BUDGET: &str =
     "apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: { name: web }\n";

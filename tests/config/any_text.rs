@@ -4,9 +4,9 @@ use std::path::Path;
 
 use proptest::prelude::*;
 use seaworthy::config::{ConfigError, Configuration};
-use seaworthy::report::View;
+use seaworthy_report::View;
 
-use crate::{files, shown};
+use super::{files, shown};
 
 /// Pieces that make configurations, and break them.
 const PIECES: &[&str] = &[

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::{configuration, files, rules, shown_error};
+use super::{configuration, files, rules, shown_error};
 
 fn mistakes(text: &str) -> Vec<String> {
     let read = configuration(text);
@@ -129,7 +129,7 @@ fn an_invalid_value_is_reported_with_its_location() {
     let mut files = files();
     read.apply(&mut files).unwrap();
     let file = files.remove(1);
-    let made = seaworthy::rule::Rule::new(&file.id, &file.group, file.file, None);
+    let made = seaworthy_engine::Rule::new(&file.id, &file.group, file.file, None);
     let why = made.expect_err("`a(` is no pattern");
     let formerly = ["image-unknown".to_owned()];
     let refused = read.refused("image-untrusted", &formerly, &why.message);

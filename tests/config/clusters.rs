@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use seaworthy::manifest::{ClusterRole, External, Version};
+use seaworthy_model::{ClusterRole, External, Version};
 
-use crate::configuration;
+use super::configuration;
 
 const TWO: &str = r#"
 kubernetes: 1.31..1.33

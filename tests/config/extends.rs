@@ -4,10 +4,10 @@ use std::fs;
 use std::path::Path;
 
 use seaworthy::config::{Configuration, Selection, Severities};
-use seaworthy::finding::Severity;
+use seaworthy_base::finding::Severity;
 use tempfile::TempDir;
 
-use crate::{files, options, rules, shown_error};
+use super::{files, options, rules, shown_error};
 
 fn folder(files: &[(&str, &str)]) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
@@ -32,7 +32,7 @@ fn mistake(files: &[(&str, &str)]) -> (String, String) {
     let error = Configuration::load(&folder.path().join("apps/seaworthy.yaml")).unwrap_err();
     let mut drawn = Vec::new();
     error
-        .write(&seaworthy::report::View::default(), &mut drawn)
+        .write(&seaworthy_report::View::default(), &mut drawn)
         .unwrap();
     (
         shown_error(&error).join("\n"),
@@ -80,7 +80,7 @@ fn unset_keys_are_inherited() {
             .collect::<Vec<_>>(),
         ["1.31"; 2]
     );
-    let names = |external: &[seaworthy::manifest::External]| {
+    let names = |external: &[seaworthy_model::External]| {
         external
             .iter()
             .map(|one| one.name.to_string())
@@ -243,7 +243,7 @@ fn globs_are_relative_to_their_file() {
     let root = folder.path().canonicalize().unwrap();
     let read = Configuration::load(&root.join("apps/seaworthy.yaml")).unwrap();
     let excludes = read.excludes(&options()).unwrap();
-    let found = seaworthy::source::discover(&[root.join("apps")], &excludes, None).unwrap();
+    let found = seaworthy_project::source::discover(&[root.join("apps")], &excludes, None).unwrap();
     let below = |path: &str| {
         Path::new(path)
             .strip_prefix(&root)

@@ -4,11 +4,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use seaworthy::config::{ConfigError, Configuration};
-use seaworthy::report::View;
-use seaworthy::source::discover;
+use seaworthy_project::source::discover;
+use seaworthy_report::View;
 use tempfile::TempDir;
 
-use crate::options;
+use super::options;
 
 /// A directory with these files; a name that ends in `/` is a directory.
 fn folder(files: &[(&str, &str)]) -> (TempDir, PathBuf) {

@@ -3,9 +3,9 @@
 use std::path::Path;
 
 use seaworthy::config::Configuration;
-use seaworthy::report::View;
+use seaworthy_report::View;
 
-use crate::{configuration, shown};
+use super::{configuration, shown};
 
 fn mistakes(text: &str) -> Vec<String> {
     let read = Configuration::read(Path::new("seaworthy.yaml"), text.to_owned());

@@ -1,10 +1,10 @@
 //! Precedence between the file and the command line.
 
 use seaworthy::config::{FailOn, Selection, Severities};
-use seaworthy::finding::{Confidence, Severity, Violation};
-use seaworthy::span::Location;
+use seaworthy_base::finding::{Confidence, Severity, Violation};
+use seaworthy_base::span::Location;
 
-use crate::{configuration, files, options, rules};
+use super::{configuration, files, options, rules};
 
 const ALL: [&str; 5] = [
     "host-network",

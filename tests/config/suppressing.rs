@@ -7,16 +7,15 @@ use std::sync::LazyLock;
 
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
-use seaworthy::checks;
 use seaworthy::config::{Configuration, Policy};
-use seaworthy::finding::Finding;
 use seaworthy::lint::{Input, Linter};
-use seaworthy::rule::Rule;
-use seaworthy::source::SourceKind;
+use seaworthy_base::finding::Finding;
+use seaworthy_engine::Rule;
+use seaworthy_project::source::SourceKind;
 
-use crate::options;
+use super::options;
 
-static RULES: LazyLock<Vec<Rule>> = LazyLock::new(|| checks::rules().unwrap());
+static RULES: LazyLock<Vec<Rule>> = LazyLock::new(|| seaworthy_rules::rules().unwrap());
 
 /// Pod fields that cause findings.
 const OF_POD: &[&str] = &[
@@ -79,7 +78,7 @@ fn lint(text: &str, configuration: &str) -> Vec<Finding> {
         path: "a.yaml".into(),
         kind: SourceKind::Manifest,
         purpose: Default::default(),
-        syntax: seaworthy::yaml::Syntax::Yaml,
+        syntax: seaworthy_yaml::Syntax::Yaml,
         text: Ok(text.into()),
     };
     let mut found = Linter::new(&RULES, policy).lint_texts(vec![input]).findings;

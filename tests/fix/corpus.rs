@@ -3,21 +3,21 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use seaworthy_testing::{needs_shared, shared};
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::{check, support, write};
+use super::{check, write};
 
 #[test]
+#[needs_shared("corpus")]
 fn fixing_the_corpus_only_removes_findings() {
     let part = if cfg!(debug_assertions) {
         "corpus/kubernetes-examples/_archived/elasticsearch"
     } else {
         "corpus"
     };
-    let Some(corpus) = support::shared(part) else {
-        return;
-    };
+    let corpus = shared(part);
     let copy = tempfile::tempdir().unwrap();
     let files = walkdir::WalkDir::new(&corpus)
         .into_iter()

@@ -4,8 +4,8 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use crate::editor::Editor;
-use crate::{CHART, TEMPLATE, project, write};
+use super::editor::Editor;
+use super::{CHART, TEMPLATE, project, write};
 
 const SETTINGS: &str =
     "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {a: 😀, port: 80}\n";

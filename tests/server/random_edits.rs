@@ -6,14 +6,15 @@ use std::path::Path;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
+use seaworthy_testing::{Random, needs_shared, shared};
 use serde_json::{Value, json};
 
-use crate::editor::{Editor, program};
-use crate::random::Random;
-use crate::{project, support, write};
+use super::editor::{Editor, program};
+use super::{project, write};
 
 /// `SEAWORTHY_EDIT_SECONDS=600` makes it a long run.
 #[test]
+#[needs_shared("corpus")]
 #[expect(clippy::print_stderr, reason = "shows how far a long run got")]
 fn random_edits_give_the_findings_of_a_fresh_run() {
     let seconds = std::env::var("SEAWORTHY_EDIT_SECONDS").map_or(0, |text| text.parse().unwrap());
@@ -22,9 +23,7 @@ fn random_edits_give_the_findings_of_a_fresh_run() {
     } else {
         "corpus"
     };
-    let Some(corpus) = support::shared(part) else {
-        return;
-    };
+    let corpus = shared(part);
     let deadline = Instant::now() + Duration::from_secs(seconds);
     // The server's files stay as they are, so it can know the edits only from the editor.
     let (unsaved, saved) = (project(&[]), project(&[]));

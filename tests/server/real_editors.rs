@@ -5,21 +5,13 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::{env, fs};
 
-use crate::{CHART, TEMPLATE, project};
+use seaworthy_testing::{needs_program, needs_success};
+
+use super::{CHART, TEMPLATE, project};
 
 #[test]
+#[needs_success("nvim --clean -es +if!has('nvim-0.11')|cquit|endif +quit")]
 fn neovim_marks_a_template_and_fixes_it() {
-    if !is_installed(
-        "nvim",
-        &[
-            "--clean",
-            "--headless",
-            "+if !has('nvim-0.11') | cquit | endif",
-            "+quit",
-        ],
-    ) {
-        return;
-    }
     let chart = project(&CHART);
     let home = project(&[
         ("init.lua", documented("lua")),
@@ -46,10 +38,9 @@ fn neovim_marks_a_template_and_fixes_it() {
 }
 
 #[test]
+#[needs_program("hx")]
+#[needs_success("script --version")]
 fn helix_shows_the_finding_under_the_cursor() {
-    if !is_installed("hx", &["--version"]) || !is_installed("script", &["--version"]) {
-        return;
-    }
     let (chart, home) = (
         project(&CHART),
         project(&[("helix/languages.toml", documented("toml"))]),
@@ -94,16 +85,4 @@ fn command(program: &str, directory: &Path, home: &Path) -> Command {
     );
     command.envs(["HOME", "XDG_CONFIG_HOME"].map(|name| (name, home)));
     command
-}
-
-#[expect(clippy::print_stderr, reason = "says that it skips")]
-fn is_installed(program: &str, arguments: &[&str]) -> bool {
-    let works = Command::new(program)
-        .args(arguments)
-        .output()
-        .is_ok_and(|output| output.status.success());
-    if !works {
-        eprintln!("skipped: no recent `{program}` is installed");
-    }
-    works
 }

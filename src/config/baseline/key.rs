@@ -4,11 +4,11 @@ use std::env;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use seaworthy_base::finding::{Finding, ObjectName};
+use seaworthy_project::source::shown;
 use serde_json::{Value, json};
 
 use crate::config::read::{Key, Keyed, key};
-use crate::finding::{Finding, ObjectName};
-use crate::source::shown;
 
 /// Longer values are cut to this many characters.
 const LONGEST: usize = 80;

@@ -7,19 +7,19 @@ use std::sync::Arc;
 
 use rayon::prelude::*;
 use rustc_hash::FxHashSet;
+use seaworthy_base::finding::{FilePurpose, Finding, ObjectName, Outcome};
+use seaworthy_base::span::SourceId;
+use seaworthy_engine::Target;
+use seaworthy_model::{Object, ObjectSet, is_template, objects};
+use seaworthy_project::source::{Source, SourceKind};
+use seaworthy_yaml::Tree;
 
-use crate::finding::{FilePurpose, Finding, ObjectName, Outcome};
 use crate::lint::coverage::gap;
 use crate::lint::file_policy::VariantEngine;
 use crate::lint::file_set::{FileSet, GroupedBy};
 use crate::lint::load::parse;
 use crate::lint::rendered::Part;
 use crate::lint::{Input, Linter, Loaded, PlaceOf, SetResult, set};
-use crate::manifest::{Object, ObjectSet, is_template, objects};
-use crate::rule::Target;
-use crate::source::{Source, SourceKind};
-use crate::span::SourceId;
-use crate::yaml::Tree;
 
 struct Run<'a> {
     /// Has only the enforced rules about single objects.

@@ -1,12 +1,15 @@
 //! The facts about one violation that can hide its finding: the purpose of its place, and its suppression.
 
+use seaworthy_base::finding::{
+    Class, FilePurpose, Purpose, Suppression, SuppressionKind, Violation,
+};
+use seaworthy_base::span::Location;
+use seaworthy_base::value::placeholder;
+use seaworthy_engine::Rule;
+use seaworthy_model::{Object, ObjectSet};
+use seaworthy_yaml::{Kind, Node};
+
 use super::FindingBuilder;
-use crate::finding::{Class, FilePurpose, Purpose, Suppression, SuppressionKind, Violation};
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::Rule;
-use crate::span::Location;
-use crate::value::placeholder;
-use crate::yaml::{Kind, Node};
 
 /// Marks input for kustomize or kpt that never reaches a cluster: <https://kubernetes.io/docs/reference/labels-annotations-taints/>.
 const LOCAL_CONFIG: &str = "config.kubernetes.io/local-config";

@@ -1,15 +1,15 @@
 //! Finds the secrets in the texts of one set.
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use seaworthy_base::finding::{Finding, Outcome};
+use seaworthy_base::span::{Location, SourceId, Span};
+use seaworthy_model::{ObjectSet, every};
+use seaworthy_rules::{credentials_by_form, credentials_by_name, secret_data};
+use seaworthy_yaml::{Document, Kind, Node, base64};
 
 use super::{Secrets, merge_overlapping, span_of};
-use crate::checks::{credentials_by_form, credentials_by_name, secret_data};
-use crate::finding::{Finding, Outcome};
 use crate::lint::source_map::SourceMap;
 use crate::lint::{Input, SetResult};
-use crate::manifest::{ObjectSet, every};
-use crate::span::{Location, SourceId, Span};
-use crate::yaml::{Document, Kind, Node, base64};
 
 /// The fields of a Secret that are not secret.
 const PUBLIC: [&str; 5] = ["apiVersion", "kind", "metadata", "type", "immutable"];

@@ -5,13 +5,14 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use rayon::prelude::*;
 use rustc_hash::{FxHashMap, FxHashSet};
+use seaworthy_base::files::ProjectFiles;
+use seaworthy_base::finding::{FilePurpose, Purpose};
+use seaworthy_base::value::path::{base_name, join};
+use seaworthy_project::render::ancestors;
+use seaworthy_project::source::{Attributes, Project, SourceKind};
+use seaworthy_yaml::{Node, Tree};
 
-use crate::finding::{FilePurpose, Purpose};
 use crate::lint::rendered::{Part, Rendered};
-use crate::render::ancestors;
-use crate::source::{Attributes, Project, ProjectFiles, SourceKind};
-use crate::value::path::{base_name, join};
-use crate::yaml::{Node, Tree};
 
 /// Finds the proof that others write a file.
 pub(super) struct Vendors<'p> {
@@ -153,7 +154,7 @@ pub(super) fn assertions(rendered: &Rendered<'_>) -> impl Iterator<Item = (Arc<s
 fn is_assertion_step(name: &str) -> bool {
     let step = name
         .split_once('-')
-        .filter(|(number, _)| crate::value::is_digits(number));
+        .filter(|(number, _)| seaworthy_base::value::is_digits(number));
     step.is_some_and(|(_, rest)| rest.starts_with("assert") || rest.starts_with("error"))
 }
 

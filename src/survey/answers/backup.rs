@@ -1,18 +1,18 @@
 //! Finds backups and their destinations.
 
 use rustc_hash::FxHashSet;
+use seaworthy_base::span::Location;
+use seaworthy_base::value::placeholder;
+use seaworthy_engine::Anchor;
+use seaworthy_model::{Object, every};
+use seaworthy_rules::platform::{
+    BackupState, backs_up_etcd, endpoints, is_destination, makes_backups, {self},
+};
+use seaworthy_yaml::Kind;
 
 use super::hosts::without_secrets;
 use super::{SurveyBuilder, called};
-use crate::checks::backup::{
-    self, BackupState, backs_up_etcd, endpoints, is_destination, makes_backups,
-};
-use crate::manifest::{Object, every};
-use crate::rule::Anchor;
-use crate::span::Location;
 use crate::survey::area::Question;
-use crate::value::placeholder;
-use crate::yaml::Kind;
 
 /// Fields that name a bucket, beside the endpoints that the rules know.
 ///
@@ -45,7 +45,7 @@ pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let endpoints = endpoints(set);
     let known: FxHashSet<usize> = endpoints.iter().map(|end| end.object).collect();
     for (index, object) in set.indexed() {
-        if let Some(maker) = backup::maker(object) {
+        if let Some(maker) = platform::maker(object) {
             let name = notes.graph.name_of(index).node;
             let off = match maker {
                 BackupState::Suspended => ", suspended",

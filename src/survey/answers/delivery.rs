@@ -1,9 +1,10 @@
 //! Finds CI, Git servers and GitOps controllers.
 
+use seaworthy_base::value::placeholder;
+use seaworthy_model::{WorkloadRole, every};
+
 use super::SurveyBuilder;
-use crate::manifest::{WorkloadRole, every};
 use crate::survey::area::Question;
-use crate::value::placeholder;
 
 /// Kinds that define a source of manifests: group, kind and URL field.
 ///

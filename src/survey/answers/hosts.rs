@@ -1,10 +1,10 @@
 //! Resolves host names to objects in the same cluster.
 
 use rustc_hash::FxHashMap;
+use seaworthy_model::graph::Graph;
+use seaworthy_model::{HopKind, ObjectSet, host_of};
 
 use super::called;
-use crate::manifest::graph::Graph;
-use crate::manifest::{HopKind, ObjectSet, host_of};
 
 /// The host names of the objects that have a role.
 pub(super) struct Hosts<'s, 't> {

@@ -1,12 +1,13 @@
 //! Finds the cluster's installer and the size of its control plane.
 
+use seaworthy_base::span::Location;
+use seaworthy_engine::Anchor;
+use seaworthy_model::{Inventory, Object, has_kubespray_variables, is_node_configuration};
+use seaworthy_rules::platform::{Unit, configured_versions, control_planes};
+use seaworthy_yaml::Node;
+
 use super::{SurveyBuilder, full_name};
-use crate::checks::control_plane::{Unit, configured_versions, control_planes};
-use crate::manifest::{Inventory, Object, has_kubespray_variables, is_node_configuration};
-use crate::rule::Anchor;
-use crate::span::Location;
 use crate::survey::area::Question;
-use crate::yaml::Node;
 
 /// An object from which a tool builds a cluster.
 struct Definition {

@@ -1,11 +1,12 @@
 //! Finds metrics, alerting and logs.
 
+use seaworthy_engine::Anchor;
+use seaworthy_model::{WorkloadRole, host_of};
+use seaworthy_rules::platform::{Alerting, configurations};
+use seaworthy_yaml::Node;
+
 use super::SurveyBuilder;
-use crate::checks::monitoring::{Alerting, configurations};
-use crate::manifest::{WorkloadRole, host_of};
-use crate::rule::Anchor;
 use crate::survey::area::Question;
-use crate::yaml::Node;
 
 pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
     notes.add_by_role(

@@ -1,14 +1,13 @@
 //! Answers the questions about image registries.
 
 use rustc_hash::FxHashMap;
+use seaworthy_base::value::ImageReference;
+use seaworthy_engine::Anchor;
+use seaworthy_model::{WorkloadRole, canonical_host, images};
 
 use super::SurveyBuilder;
-use crate::manifest::images;
-use crate::manifest::{WorkloadRole, canonical_host};
-use crate::rule::Anchor;
 use crate::survey::area::Question;
 use crate::survey::set_survey::SourceLine;
-use crate::value::ImageReference;
 
 /// Images without a host are Docker Hub's.
 pub(super) const DOCKER_HUB: &str = "docker.io";
@@ -41,7 +40,7 @@ pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
 
 /// Returns the registry host and port of an image, if known.
 pub(super) fn host_of_image(image: &str) -> Option<String> {
-    if crate::value::placeholder::is_unknown(image) {
+    if seaworthy_base::value::placeholder::is_unknown(image) {
         return None;
     }
     let image = ImageReference::parse(image)?;

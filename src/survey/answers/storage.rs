@@ -2,14 +2,15 @@
 
 use std::borrow::Cow;
 
+use seaworthy_base::value::placeholder;
+use seaworthy_model::graph::is_default_class;
+use seaworthy_model::{ObjectSet, Release, WorkloadRole, chart_of, every};
+use seaworthy_rules::platform::{Resource, resources};
+use seaworthy_yaml::Node;
+
 use super::{SurveyBuilder, called};
-use crate::checks::ceph::{Resource, resources};
-use crate::manifest::graph::is_default_class;
-use crate::manifest::{ObjectSet, Release, WorkloadRole, chart_of, every};
 use crate::survey::area::Question;
 use crate::survey::set_survey::NO_CLASS;
-use crate::value::placeholder;
-use crate::yaml::Node;
 
 pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let set = notes.set;

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use seaworthy_engine::Anchor;
+use seaworthy_model::{WorkloadRole, chart_of};
+
 use super::SurveyBuilder;
-use crate::manifest::{WorkloadRole, chart_of};
-use crate::rule::Anchor;
 use crate::survey::area::Question;
 use crate::survey::set_survey::SourceLine;
 

@@ -1,13 +1,12 @@
 //! Finds the edges of the dependency graph.
 
+use seaworthy_engine::Anchor;
+use seaworthy_model::graph::{ObjectRef, Reference, Referent};
+use seaworthy_model::{Object, Workload, WorkloadRole, images_of_pods};
+use seaworthy_yaml::Node;
+
 use super::{Map, SurveyBuilder, host_of_image, only};
-use crate::manifest::WorkloadRole;
-use crate::manifest::graph::{ObjectRef, Reference, Referent};
-use crate::manifest::images_of_pods;
-use crate::manifest::{Object, Workload};
-use crate::rule::Anchor;
 use crate::survey::set_survey::Reason;
-use crate::yaml::Node;
 
 /// From workloads to the registries that their images come from, or to the routes that lead there.
 pub(super) fn images(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {

@@ -1,0 +1,34 @@
+//! The schemas of Kubernetes and of operators, and the API server's decoding and validation.
+
+mod correction;
+mod custom;
+mod filled;
+mod lifecycle;
+mod misplaced;
+mod name_index;
+mod plain;
+mod resources;
+mod scalar;
+mod table;
+mod time;
+pub mod update;
+mod user_schemas;
+pub mod validation;
+mod variables;
+mod verdict;
+mod walk;
+
+pub use correction::Correction;
+pub use custom::{CustomKinds, Operator, OperatorKind, ReferenceField};
+pub use lifecycle::{
+    Lifecycle, OLDEST_SUPPORTED, Replacement, current_kind, introduced, lifecycle, lifecycles,
+};
+pub use resources::{Resource, resources};
+pub use table::{
+    Definition, END_OF_LIFE, Field, Gate, NEWEST, OLDEST, Scope, ServedKind, Type,
+    is_cluster_scoped, kinds, served, version_range,
+};
+pub use user_schemas::{SchemaLookup, SchemaSource, UserSchemas, json_schema_faults};
+pub use variables::{Variables, variables};
+pub use verdict::{Validation, verdict};
+pub use walk::{Fault, Problem, is_directive, may_hold_directive};

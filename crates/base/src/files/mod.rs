@@ -1,0 +1,15 @@
+//! Files as the renderers and the rules see them: bytes, decoded text, lines and columns. Nothing here touches the disk.
+
+mod decode;
+mod error;
+mod lines;
+mod locator;
+mod memory;
+mod project_files;
+
+pub use decode::decode;
+pub use error::{Fault, InvalidBytes, ReadError};
+pub use lines::Lines;
+pub use locator::Locator;
+pub use memory::MemoryFiles;
+pub use project_files::ProjectFiles;

@@ -1,0 +1,55 @@
+//! The state of one evaluation, which the interpreter shares with operators and functions.
+
+use seaworthy_base::budget::{Budget, OverBudget};
+
+use super::Bindings;
+use super::expression::Literal;
+use super::shape::Shapes;
+use super::value::{EvalError, Value};
+
+impl From<OverBudget> for EvalError {
+    fn from(_: OverBudget) -> Self {
+        Self::Unknown
+    }
+}
+
+/// The state of one evaluation.
+pub(super) struct Evaluation<'e, 'v> {
+    pub(super) shapes: &'v Shapes,
+    pub(super) bindings: &'e Bindings<'v>,
+    pub(super) budget: &'e Budget,
+    pub(super) locals: Vec<(&'e str, Value<'v>)>,
+    /// The current nesting depth in a value.
+    pub(super) depth: u8,
+}
+
+/// Upper limit for nested values, to bound stack use.
+const MAX_VALUE_DEPTH: u8 = 64;
+
+impl Evaluation<'_, '_> {
+    /// Runs a function one nesting level deeper.
+    pub(super) fn deeper<T>(
+        &mut self,
+        look: impl FnOnce(&mut Self) -> Result<T, EvalError>,
+    ) -> Result<T, EvalError> {
+        if self.depth >= MAX_VALUE_DEPTH {
+            return Err(EvalError::Unknown);
+        }
+        self.depth += 1;
+        let found = look(self);
+        self.depth -= 1;
+        found
+    }
+}
+
+pub(super) fn value_of<'v>(literal: &Literal) -> Value<'v> {
+    match literal {
+        Literal::Null => Value::Null,
+        Literal::Bool(value) => Value::Bool(*value),
+        Literal::Int(value) => Value::Int(*value),
+        Literal::Uint(value) => Value::Uint(*value),
+        Literal::Double(value) => Value::Double(*value),
+        Literal::Text(text) => Value::Text(text.clone()),
+        Literal::Bytes(bytes) => Value::Bytes(bytes.clone()),
+    }
+}

@@ -1,0 +1,105 @@
+//! The variables of a running template, and the position of its failure.
+
+use seaworthy_base::span::Span;
+
+use super::{Source, Unit, Value};
+use crate::ErrorKind;
+
+/// Upper limit for the steps of a [`Failure`].
+const MAX_TRACE: usize = 12;
+
+/// Why a template stopped.
+pub(crate) struct Failure {
+    pub kind: ErrorKind,
+    pub message: String,
+    /// The value that caused it, if there is one.
+    pub value: Source,
+    /// The failing expression, then the calls that led to it.
+    pub trace: Vec<Step>,
+}
+
+pub(crate) struct Step {
+    pub source: Source,
+    /// `file:line:column` as Go counts. Empty for the action `template`, which Go leaves out.
+    pub position: String,
+    /// `executing "name" at <expression>`.
+    pub context: String,
+}
+
+pub(super) type Executed<T> = Result<T, Box<Failure>>;
+
+/// One running template.
+pub(super) struct Scope<'s, 'a> {
+    pub unit: &'s Unit<'a>,
+    pub root: Value<'a>,
+    pub variables: Vec<(&'a str, Value<'a>)>,
+    pub name: &'s str,
+    pub frame: u32,
+}
+
+impl<'a> Scope<'_, 'a> {
+    pub(super) fn slice(&self, span: Span) -> &'a str {
+        &self.unit.text.text[span.range()]
+    }
+
+    pub(super) fn source(&self, span: Span) -> Source {
+        self.unit.text.source_of(span.range())
+    }
+
+    pub(super) fn variable(&mut self, span: Span) -> Executed<&mut Value<'a>> {
+        let name = self.slice(span);
+        match self.variables.iter().rposition(|(known, _)| *known == name) {
+            Some(at) => Ok(&mut self.variables[at].1),
+            None if name == "$" => Ok(&mut self.root),
+            None => Err(self.fail(span, format!("undefined variable: {name}"))),
+        }
+    }
+
+    #[cold]
+    pub(super) fn fail(&self, span: Span, message: impl Into<String>) -> Box<Failure> {
+        Box::new(Failure {
+            kind: ErrorKind::Execution,
+            message: message.into(),
+            value: Source::default(),
+            trace: vec![self.step(span)],
+        })
+    }
+
+    /// Adds this call to the trace of a failure inside it.
+    #[cold]
+    pub(super) fn called(
+        &self,
+        span: Span,
+        caller: &str,
+        mut failure: Box<Failure>,
+    ) -> Box<Failure> {
+        if failure.trace.len() >= MAX_TRACE && self.frame != 0 {
+            return failure;
+        }
+        let mut step = self.step(span);
+        step.context = format!("{}: error calling {caller}", step.context);
+        if caller.is_empty() {
+            step.position.clear();
+        }
+        failure.trace.push(step);
+        failure
+    }
+
+    fn step(&self, span: Span) -> Step {
+        let expression = self.slice(span);
+        // Go places a chain of fields at its second element.
+        let second = expression
+            .strip_prefix(['.', '$'])
+            .and_then(|rest| rest.split(' ').next()?.find('.'));
+        let before = &self.unit.text.text[..span.start as usize + second.map_or(0, |at| at + 1)];
+        let (line, column) = (
+            before.matches('\n').count() + 1,
+            before.rsplit('\n').next().map_or(0, str::len),
+        );
+        Step {
+            source: self.source(span),
+            position: format!("{}:{line}:{column}", self.unit.name),
+            context: format!("executing {:?} at <{expression}>", self.name),
+        }
+    }
+}

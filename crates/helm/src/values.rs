@@ -1,0 +1,143 @@
+//! The values that a user gives, and how Helm merges them.
+
+use std::sync::Arc;
+
+use seaworthy_base::span::Span;
+use seaworthy_yaml::Syntax;
+
+use super::context::Context;
+use super::template::{Map, Role, Source, SyntaxError, Text, Written};
+use super::{Error, ErrorKind, FileSpan, HelmVersion, SetKind, set};
+
+/// One source of values: a file or a `--set`. If it is invalid, rendering reports that.
+#[derive(Clone, Debug)]
+pub struct ValuesLayer {
+    pub(super) path: Option<Arc<str>>,
+    input: Input,
+}
+
+#[derive(Clone, Debug)]
+enum Input {
+    Documents(Arc<[Result<Written, SyntaxError>]>),
+    Set(SetKind, String, Span),
+}
+
+impl ValuesLayer {
+    /// A values file. `path` is only used to name it in origins.
+    #[must_use]
+    pub fn file(path: &str, text: &str) -> Self {
+        Self {
+            path: Some(path.into()),
+            input: Input::Documents(Written::parse_all(text, Syntax::Yaml).into()),
+        }
+    }
+
+    /// The argument of `--set` or a similar flag, such as `a.b=1,c=2`.
+    #[must_use]
+    pub fn set(kind: SetKind, assignments: &str, place: Option<FileSpan>) -> Self {
+        let (path, span) = place.map(|place| (place.path, place.span)).unzip();
+        Self {
+            path,
+            input: Input::Set(kind, assignments.to_owned(), span.unwrap_or_default()),
+        }
+    }
+
+    /// The documents that could be read.
+    pub(super) fn documents(&self) -> impl Iterator<Item = &Written> {
+        let documents = match &self.input {
+            Input::Documents(documents) => &documents[..],
+            Input::Set(..) => &[],
+        };
+        documents.iter().flatten()
+    }
+}
+
+/// Merges layers. `null` is kept, to delete a default later.
+pub(super) fn merge_layers<'a>(
+    context: &Context<'a>,
+    layers: &[ValuesLayer],
+) -> Result<&'a Map<'a>, Error> {
+    let merged = context.heap.empty_map();
+    for layer in layers {
+        let source = layer.path.as_ref().map_or_else(Source::default, |path| {
+            Source::file(context.file_index(path), Role::Value)
+        });
+        let fail = |span, message| {
+            Error::new(
+                ErrorKind::Values,
+                message,
+                context.locate(Source { span, ..source }),
+            )
+        };
+        let unreadable = |span, cause: &str| {
+            fail(span, format!("cannot load values: {cause}")).with_helm_wording(format!(
+                "failed to parse {}: {cause}",
+                layer.path.as_deref().unwrap_or("values")
+            ))
+        };
+        match &layer.input {
+            Input::Set(kind, text, span) => set::apply(
+                context,
+                merged,
+                *kind,
+                text,
+                Source {
+                    span: *span,
+                    ..source.derived()
+                },
+            )
+            .map_err(|message| fail(*span, message))?,
+            Input::Documents(documents) => {
+                let count = if context.release.helm_version == HelmVersion::V3 {
+                    1
+                } else {
+                    documents.len()
+                };
+                for document in documents.iter().take(count) {
+                    let written = document
+                        .as_ref()
+                        .map_err(|error| unreadable(error.span, &error.message))?;
+                    let value = written.to_value(context.heap, &Text::new("", source));
+                    match value.as_map() {
+                        Some(map) => overlay(merged, map),
+                        None if value.is_nil() => {}
+                        None => {
+                            return Err(unreadable(written.span, "the document is not a mapping"));
+                        }
+                    }
+                }
+            }
+        }
+    }
+    Ok(merged)
+}
+
+pub(super) fn overlay<'a>(target: &Map<'a>, upper: &Map<'a>) {
+    for entry in upper.snapshot() {
+        match target
+            .get(entry.key)
+            .and_then(|old| old.as_map())
+            .zip(entry.value.as_map())
+        {
+            Some((old, new)) => overlay(old, new),
+            None => target.insert(entry),
+        }
+    }
+}
+
+/// Adds the defaults that `target` lacks. Unless `keeps_nulls` is set, a `null` in `target` deletes a default.
+pub(super) fn underlay<'a>(target: &Map<'a>, defaults: &Map<'a>, keeps_nulls: bool) {
+    for default in defaults.snapshot() {
+        match target.get(default.key) {
+            None => target.insert(default),
+            Some(own) if own.is_nil() && !keeps_nulls && !default.value.is_nil() => {
+                target.remove(default.key)
+            }
+            Some(own) => {
+                if let Some((own, default)) = own.as_map().zip(default.value.as_map()) {
+                    underlay(own, default, keeps_nulls);
+                }
+            }
+        }
+    }
+}

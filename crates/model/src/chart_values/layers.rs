@@ -1,0 +1,278 @@
+//! Finds the sources of a release's values, in order of increasing precedence.
+
+use std::borrow::Cow;
+
+use rustc_hash::FxHashMap;
+use seaworthy_base::span::{Location, SourceId};
+use seaworthy_yaml::{Kind, Node};
+
+use super::merge::{Budget, Content, Value, typed};
+use super::{ChartValues, Origin};
+use crate::release::own_values;
+use crate::roles::{chart_of, source_of};
+use crate::{Object, ObjectSet};
+
+/// The values files of a set, by the entries of `valueFiles` in Argo CD Applications that refer to them.
+pub type ValuesFiles = FxHashMap<String, SourceId>;
+
+/// One source of values.
+#[derive(Clone, Debug)]
+pub(super) enum Layer<'t> {
+    Nodes(SourceId, Node<'t>),
+    /// Values embedded in a string.
+    Text(SourceId, Node<'t>),
+    Setting(Setting<'t>),
+    /// Unreadable values that are assumed to override nothing, such as credentials in a Secret.
+    Hidden,
+    /// Unreadable values that might override anything.
+    Unread,
+}
+
+/// A single value, as in `--set`.
+#[derive(Clone, Debug)]
+pub(super) struct Setting<'t> {
+    path: Cow<'t, str>,
+    source: SourceId,
+    /// The node that sets it.
+    node: Node<'t>,
+    /// The value, if known.
+    text: Option<Cow<'t, str>>,
+    is_string: bool,
+}
+
+impl ChartValues {
+    /// Merges the layers. Values below an unread layer are unknown.
+    pub(super) fn merged(layers: Vec<Layer<'_>>, budget: &mut Budget) -> Self {
+        let mut is_whole = true;
+        let mut all: Option<Value> = None;
+        for layer in layers {
+            let next = match layer {
+                Layer::Hidden => {
+                    is_whole = false;
+                    continue;
+                }
+                Layer::Unread => None,
+                Layer::Nodes(source, node) => Value::of_node(source, node, budget).map(Some),
+                Layer::Text(source, scalar) => Value::of_text(source, scalar, budget),
+                Layer::Setting(setting) => Some(Some(setting.value())),
+            };
+            let merged = match (next, all.take()) {
+                (Some(Some(next)), Some(below)) => next.over(below, budget).map(Some),
+                (Some(next), below) => Some(next.or(below)),
+                (None, _) => None,
+            };
+            is_whole &= merged.is_some();
+            all = merged.flatten();
+        }
+        Self::of(all.as_ref(), is_whole)
+    }
+}
+
+impl Setting<'_> {
+    fn value(&self) -> Value {
+        let origin = Origin {
+            location: Location {
+                source: self.source,
+                span: self.node.span().first_line(self.node.source_text()),
+            },
+            node: self.node.id(),
+        };
+        let content = self.text.as_deref().map(|text| match self.is_string {
+            true => Content::Text(vec![(text.to_owned(), None)]),
+            false => typed(text, origin),
+        });
+        Value::of_setting(&self.path, content, origin)
+    }
+}
+
+/// The maximum length of a single value, in bytes.
+const MAX_BYTES: usize = 4096;
+
+/// Upper limit for objects with the same name and namespace.
+const MAX_COMPARED: usize = 64;
+
+/// The objects and files that releases can refer to.
+pub(super) struct Index<'s, 't> {
+    files: &'s ValuesFiles,
+    /// ConfigMaps and k3s HelmChartConfigs, by kind, name and namespace. An unknown namespace is empty.
+    objects: FxHashMap<(&'s str, &'s str, &'s str), Vec<&'s Object<'t>>>,
+    plain: FxHashMap<SourceId, Node<'t>>,
+}
+
+impl<'s, 't> Index<'s, 't> {
+    pub(super) fn new(set: &'s ObjectSet<'t>, files: &'s ValuesFiles) -> Self {
+        let mut index = Self {
+            files,
+            objects: FxHashMap::default(),
+            plain: FxHashMap::default(),
+        };
+        if !set.objects.iter().any(|object| chart_of(object).is_some()) {
+            return index;
+        }
+        for object in &set.objects {
+            if object.is("", "ConfigMap") || object.is("helm.cattle.io", "HelmChartConfig") {
+                let namespace = object.namespace.as_deref().unwrap_or_default();
+                let key = (&*object.kind, &*object.name, namespace);
+                index.objects.entry(key).or_default().push(object);
+            }
+        }
+        if !files.is_empty() {
+            // Helm reads only the first document.
+            for (source, root) in set.plain_documents() {
+                index.plain.entry(source).or_insert(root);
+            }
+        }
+        index
+    }
+
+    /// Returns the layers of a release; `None` if it has only inline values.
+    pub(super) fn layers(&self, object: &Object<'t>) -> Option<Vec<Layer<'t>>> {
+        chart_of(object)?;
+        let layers = match &*object.kind {
+            "HelmRelease" => self.of_flux(object),
+            "HelmChart" => self.of_k3s(object),
+            _ => self.of_argo(object),
+        };
+        let is_own = matches!(layers[..], [] | [Layer::Nodes(..)]);
+        (!is_own).then_some(layers)
+    }
+
+    /// References apply in order, and inline values take precedence:
+    /// <https://fluxcd.io/flux/components/helm/helmreleases/#values>.
+    fn of_flux(&self, object: &Object<'t>) -> Vec<Layer<'t>> {
+        let spec = object.root.get("spec");
+        let files = spec.and_then(|spec| spec.at("/chart/spec/valuesFiles"));
+        let files = files.into_iter().flat_map(Node::items);
+        // These files are in the chart. `values.yaml` has only its defaults.
+        let mut layers: Vec<_> = files
+            .filter(|file| file.text() != "values.yaml")
+            .map(|_| Layer::Unread)
+            .take(1)
+            .collect();
+        let named = spec.and_then(|spec| spec.get("valuesFrom")).into_iter();
+        layers.extend(
+            named
+                .flat_map(Node::items)
+                .map(|one| self.named(object, one)),
+        );
+        layers.extend(own_values(object).map(|own| Layer::Nodes(object.source, own)));
+        layers
+    }
+
+    /// The values in a ConfigMap or Secret that a release of Flux names.
+    fn named(&self, object: &Object<'t>, named: Node<'t>) -> Layer<'t> {
+        let text = |key| named.get(key).map(Node::text);
+        let name = text("name").unwrap_or_default();
+        let key = text("valuesKey").unwrap_or("values.yaml".into());
+        let found = match text("kind").as_deref() {
+            Some("ConfigMap") => self.in_config_map(object, &name, &key),
+            _ => None,
+        };
+        let Some(path) = named.get("targetPath") else {
+            return match found {
+                Some(found) => found,
+                None if text("kind").as_deref() == Some("Secret") => Layer::Hidden,
+                None => Layer::Unread,
+            };
+        };
+        let value = match found {
+            Some(Layer::Text(_, value)) if value.raw().len() <= MAX_BYTES => Some(value.text()),
+            _ => None,
+        };
+        Layer::Setting(Setting {
+            path: path.text(),
+            source: object.source,
+            node: path,
+            text: value,
+            is_string: false,
+        })
+    }
+
+    /// Returns the value of a key, if exactly one ConfigMap has the name.
+    fn in_config_map(&self, object: &Object<'t>, name: &str, key: &str) -> Option<Layer<'t>> {
+        let written =
+            places(object).filter_map(|place| self.objects.get(&("ConfigMap", name, place)));
+        let mut all = written.flatten().take(MAX_COMPARED).filter_map(|map| {
+            let value = map.root.get("data")?.get(key)?;
+            Some(Layer::Text(map.source, value))
+        });
+        all.next().filter(|_| all.next().is_none())
+    }
+
+    fn file(&self, source: SourceId) -> Option<Layer<'t>> {
+        let root = *self.plain.get(&source)?;
+        (root.kind() == Kind::Mapping).then_some(Layer::Nodes(source, root))
+    }
+
+    /// In increasing precedence: `valuesContent`, a HelmChartConfig of the same name, and `set`
+    /// (<https://github.com/k3s-io/helm-controller/blob/master/pkg/controllers/chart/chart.go>).
+    fn of_k3s(&self, object: &Object<'t>) -> Vec<Layer<'t>> {
+        let content = |object: &Object<'t>| {
+            let text = object.root.at("/spec/valuesContent")?;
+            Some(Layer::Text(object.source, text))
+        };
+        let configs = places(object)
+            .filter_map(|place| self.objects.get(&("HelmChartConfig", &*object.name, place)));
+        let config = configs
+            .flatten()
+            .take(MAX_COMPARED)
+            .find_map(|config| content(config));
+        let secrets = object.root.at("/spec/valuesSecrets");
+        let settings = object.root.entries_at("/spec/set").map(|value| {
+            Layer::Setting(Setting {
+                path: value.key_text().unwrap_or_default(),
+                source: object.source,
+                node: value,
+                text: Some(value.text()),
+                is_string: value.is_str() && !matches!(&*value.text(), "true" | "false" | "null"),
+            })
+        });
+        let files = content(object).into_iter().chain(config);
+        files
+            .chain(secrets.map(|_| Layer::Hidden))
+            .chain(settings)
+            .collect()
+    }
+
+    /// In increasing precedence: `valueFiles`, `valuesObject` or else `values`, and `parameters`
+    /// (<https://argo-cd.readthedocs.io/en/stable/user-guide/helm/>).
+    fn of_argo(&self, object: &Object<'t>) -> Vec<Layer<'t>> {
+        let helm = source_of(object).and_then(|source| source.get("helm"));
+        let items = |key| {
+            let list = helm.and_then(|helm| helm.get(key)).into_iter();
+            list.flat_map(Node::items)
+        };
+        let files = items("valueFiles").filter(|file| file.text() != "values.yaml");
+        let files = files.map(|file| {
+            let named = self.files.get(&*file.text());
+            let found = named.and_then(|named| self.file(*named));
+            found.unwrap_or(Layer::Unread)
+        });
+        let text = helm.and_then(|helm| helm.get("values"));
+        let own = match own_values(object) {
+            Some(own) => Some(Layer::Nodes(object.source, own)),
+            None => text.map(|text| Layer::Text(object.source, text)),
+        };
+        let setting = |parameter: Node<'t>, is_known: bool| {
+            let value = parameter.get("value");
+            Some(Layer::Setting(Setting {
+                path: parameter.get("name")?.text(),
+                source: object.source,
+                node: value.or_else(|| parameter.get("path")).unwrap_or(parameter),
+                text: is_known.then(|| value.map(Node::text).unwrap_or_default()),
+                is_string: parameter.is_true("forceString"),
+            }))
+        };
+        let settings = items("parameters").filter_map(|one| setting(one, true));
+        let of_files = items("fileParameters").filter_map(|one| setting(one, false));
+        let mut layers: Vec<_> = files.chain(own).collect();
+        layers.extend(settings.chain(of_files));
+        layers
+    }
+}
+
+/// Returns the namespaces to search: that of the release, and the empty one.
+fn places<'o>(object: &'o Object<'_>) -> impl Iterator<Item = &'o str> {
+    let own = object.namespace.as_deref().filter(|own| !own.is_empty());
+    own.into_iter().chain([""])
+}

@@ -1,0 +1,7 @@
+//! Other parsers to compare with, and what must hold for every tree.
+
+pub(crate) mod events;
+pub(crate) mod granit;
+pub(crate) mod invariants;
+pub(crate) mod libyaml;
+pub(crate) mod notation;

@@ -1,0 +1,10 @@
+//! Missing ConfigMaps and ConfigMap keys.
+
+use seaworthy_engine::WorkloadContext;
+use seaworthy_model::graph::Referent;
+
+use super::pod;
+
+pub(crate) fn check(context: &WorkloadContext) {
+    pod::check(context, Referent::ConfigMap);
+}

@@ -1,0 +1,76 @@
+//! Shared reporting for references to missing objects.
+
+use seaworthy_base::finding::{ObjectName, Severity};
+use seaworthy_base::value::placeholder;
+use seaworthy_engine::{Diagnostic, SetContext};
+use seaworthy_model::graph::{MissingReason, ObjectRef};
+use seaworthy_yaml::Node;
+
+/// Reports the reference at `node` in the object at `index`, unless its target might exist.
+pub(crate) fn missing<'c, 't>(
+    context: &'c SetContext<'_, 't>,
+    index: usize,
+    node: Node<'t>,
+    wanted: ObjectRef,
+) -> Option<Diagnostic<'c>> {
+    let ObjectRef { kind, name, .. } = wanted;
+    // `$(name)` is a variable of kustomize.
+    if name.is_empty() || name.contains("$(") || placeholder::is_unknown(name) {
+        return None;
+    }
+    let absence = context.graph().absence(wanted)?;
+    let violation = |message| context.report((index, node), message);
+    let violation = match absence {
+        MissingReason::Misspelled(near) => {
+            let other = &context.objects[near].name;
+            let proof = context
+                .graph()
+                .proof_of_absence(wanted.namespace, Some(near));
+            let message = format!("{kind} `{name}` does not exist; did you mean `{other}`?");
+            violation(message)
+                .case("near-miss")
+                .severity((proof == MissingReason::Unknown).then_some(Severity::Warning))
+                .label(
+                    context.name_of(near),
+                    format!("{kind} `{other}` defined here"),
+                )
+                .help(format!("change the name to `{other}`"))
+        }
+        MissingReason::Complete => {
+            let cluster = &context.cluster.name;
+            let message = format!("{kind} `{name}` does not exist in cluster `{cluster}`");
+            violation(message).case("object")
+        }
+        MissingReason::Outlier(other) => violation(format!(
+            "{kind} `{name}` is not defined in any checked file"
+        ))
+        .case("object")
+        .likely()
+        .severity(Severity::Warning)
+        .label(
+            context.name_of(other),
+            format!("another {kind} in this namespace"),
+        ),
+        MissingReason::Unknown => violation(format!(
+            "{kind} `{name}` is not defined in any checked file"
+        ))
+        .case("object")
+        .possible()
+        .severity(Severity::Warning),
+    };
+    Some(violation.absent(name_of(wanted)))
+}
+
+/// The wanted object by the name that reports use.
+pub(super) fn name_of(wanted: ObjectRef) -> ObjectName {
+    let api_version = match wanted.group {
+        "" => "v1".to_owned(),
+        group => format!("{group}/v1"),
+    };
+    ObjectName {
+        api_version,
+        kind: wanted.kind.to_owned(),
+        namespace: wanted.namespace.unwrap_or_default().to_owned(),
+        name: wanted.name.to_owned(),
+    }
+}

@@ -1,0 +1,78 @@
+//! Objects that are defined twice in a set.
+
+use rustc_hash::FxHashMap;
+use seaworthy_base::finding::Severity;
+use seaworthy_base::value::placeholder;
+use seaworthy_engine::SetContext;
+use seaworthy_model::Object;
+
+pub(crate) fn check(context: &SetContext) {
+    let mut first = FxHashMap::default();
+    for (index, object) in context.indexed() {
+        let key = (
+            object.group(),
+            &object.kind,
+            &object.namespace,
+            &object.name,
+        );
+        let earlier = first.entry(key).or_insert(index);
+        // Duplicate names are rare, so inspect only those.
+        if *earlier == index || !is_named(object) {
+            continue;
+        }
+        if !is_named(&context.objects[*earlier]) {
+            *earlier = index;
+            continue;
+        }
+        // Several kustomizations or releases often share an object on purpose, such as their Namespace.
+        let is_shared = (context.is_unbuilt || !context.rendered.is_empty())
+            && context.objects[*earlier].source != context.objects[index].source;
+        if !is_shared {
+            violation(context, *earlier, index);
+        }
+    }
+}
+
+/// Whether it has a name of its own, and is applied with all the others.
+fn is_named(object: &Object) -> bool {
+    let name = object.root.at("/metadata/name").is_some();
+    // Only one such hook exists at a time, because the previous one is deleted.
+    let is_hook = ["helm.sh/hook", "argocd.argoproj.io/hook"]
+        .iter()
+        .any(|key| object.annotation(key).is_some());
+    // Config Sync applies each to the clusters and namespaces that it selects.
+    let selectors = [
+        "cluster-selector",
+        "cluster-name-selector",
+        "namespace-selector",
+    ];
+    let is_selective = selectors.iter().any(|selector| {
+        let groups = ["configmanagement.gke.io", "configsync.gke.io"];
+        let mut keys = groups.iter().map(|group| format!("{group}/{selector}"));
+        keys.any(|key| object.annotation(&key).is_some())
+    });
+    let is_unknown = placeholder::is_unknown(&object.name)
+        || object
+            .namespace
+            .as_deref()
+            .is_some_and(placeholder::is_unknown);
+    name && !object.name.is_empty() && !is_hook && !is_selective && !is_unknown
+}
+
+fn violation(context: &SetContext, earlier: usize, index: usize) {
+    let (one, other) = (&context.objects[earlier], &context.objects[index]);
+    // Aliases can expand to huge trees.
+    let is_same = one.root.raw().trim_end() == other.root.raw().trim_end()
+        || other.root.alias().is_none() && one.root.is_equivalent(other.root);
+    let what = format!("{} `{}`", other.kind, other.name);
+    let message = if is_same {
+        format!("{what} is defined twice")
+    } else {
+        format!("{what} is defined twice with different contents")
+    };
+    context
+        .report(context.name_of(index), message)
+        .case(if is_same { "same" } else { "different" })
+        .severity(is_same.then_some(Severity::Warning))
+        .label(context.name_of(earlier), "first defined here");
+}

@@ -1,0 +1,10 @@
+//! Pods with a missing ServiceAccount.
+
+use seaworthy_engine::WorkloadContext;
+use seaworthy_model::graph::Referent;
+
+use super::pod;
+
+pub(crate) fn check(context: &WorkloadContext) {
+    pod::check(context, Referent::ServiceAccount);
+}

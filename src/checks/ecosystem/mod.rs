@@ -1,3 +1,0 @@
-//! Rules about Kubernetes add-ons.
-
-pub(super) mod component_retired;

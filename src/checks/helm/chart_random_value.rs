@@ -1,6 +1,0 @@
-//! Random and dated values in the output of a chart.
-
-use crate::rule::SetContext;
-
-/// Does nothing: `render` finds these while it renders a chart.
-pub(crate) fn check(_: &SetContext) {}

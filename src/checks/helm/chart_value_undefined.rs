@@ -1,6 +1,0 @@
-//! Values that templates read and nothing defines.
-
-use crate::rule::SetContext;
-
-/// Does nothing: `render` finds these while it renders a chart.
-pub(crate) fn check(_: &SetContext) {}

@@ -1,9 +1,0 @@
-//! Missing ConfigMaps and ConfigMap keys.
-
-use super::pod;
-use crate::manifest::graph::Referent;
-use crate::rule::WorkloadContext;
-
-pub(crate) fn check(context: &WorkloadContext) {
-    pod::check(context, Referent::ConfigMap);
-}
