@@ -9,7 +9,7 @@ use seaworthy_rules::embedded::{self};
 use seaworthy_rules::has_peer_id;
 use serde_json::Value;
 
-/// Returns the Markdown pages for a rule ID, `id/case`, a former ID or another linter's ID.
+/// Returns the Markdown pages for a rule ID, `id/case` or another linter's ID.
 ///
 /// # Errors
 ///
@@ -94,8 +94,7 @@ fn whole(word: &str, own: &[CustomRule]) -> Result<Vec<Embedded>, String> {
 
 fn named<'r>(rules: &'r [Embedded], word: &str) -> Vec<&'r Embedded> {
     let id = word.split_once('/').map_or(word, |(id, _)| id);
-    let own =
-        |rule: &&Embedded| rule.id == id || rule.file.formerly.iter().any(|former| former == id);
+    let own = |rule: &&Embedded| rule.id == id || rule.file.combines.iter().any(|part| part == id);
     let found: Vec<_> = rules.iter().filter(own).collect();
     if !found.is_empty() {
         return found;
@@ -121,13 +120,6 @@ fn page(rule: &Embedded) -> String {
     let severity = severity_word(file.severity);
     let _ = writeln!(page, "{severity} · group `{}` · {on}{since}\n", rule.group);
     let _ = writeln!(page, "{}\n", file.docs.trim());
-    if let Some(preview) = file.preview.as_ref().filter(|preview| preview.is_active()) {
-        let (until, severity) = (&preview.until, severity_word(preview.severity));
-        let _ = writeln!(
-            page,
-            "Before version {until}, this rule reports as `{severity}` unless you pass `--preview`.\n"
-        );
-    }
     cases(&mut page, file);
     help(&mut page, file);
     examples(&mut page, "Bad example", file.examples.bad.first());

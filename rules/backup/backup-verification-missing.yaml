@@ -18,7 +18,6 @@ docs: |
 links:
   - https://restic.readthedocs.io/en/stable/045_working_with_repos.html#checking-integrity-and-consistency
   - https://cloudnative-pg.io/documentation/current/recovery/
-formerly: [backup-never-verified]
 help: schedule an integrity check or a test restore
 cases:
   k8up:

@@ -16,7 +16,6 @@ docs: |
   the cluster complete.
 links:
   - https://github.com/bitnami-labs/sealed-secrets#how-can-i-do-a-backup-of-my-sealedsecrets
-formerly: [sealed-secrets-key-not-backed-up]
 help: back up the Secrets labeled `sealedsecrets.bitnami.com/sealed-secrets-key` after each renewal
 examples:
   bad:

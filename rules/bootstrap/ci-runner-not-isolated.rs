@@ -1,15 +1,13 @@
 //! Builds that share nodes or a namespace with applications.
 
 use rustc_hash::FxHashMap;
+use seaworthy_base::budget::MAX_COMPARED_EACH;
 use seaworthy_engine::{Anchor, SetContext};
 use seaworthy_model::{ClusterRole, Object, ObjectSet, Workload, WorkloadRole};
 use seaworthy_yaml::Node;
 
 use super::ci;
 use crate::control_plane::{Taint, taints};
-
-/// Maximum number of applications to compare with a runner. One application has fewer parts.
-const MAX_COMPARED: usize = 64;
 
 pub(crate) fn check(context: &SetContext) {
     let graph = context.graph();
@@ -42,7 +40,7 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         }
         let near = by_namespace.get(&object.namespace.as_deref());
-        let mut near = near.into_iter().flatten().take(MAX_COMPARED);
+        let mut near = near.into_iter().flatten().take(MAX_COMPARED_EACH);
         let beside = near.find(|application| is_beside(object, application));
         match beside {
             Some(application) => {

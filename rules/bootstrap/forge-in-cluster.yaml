@@ -16,7 +16,6 @@ links:
   - https://sre.google/workbook/managing-load/
   - https://kubernetes.io/docs/concepts/security/multi-tenancy/
 help: move it to another cluster, or use dedicated nodes and external mirrors
-formerly: [forge-in-production-cluster]
 examples:
   bad:
     - |

@@ -8,7 +8,6 @@ docs: |
 
   Enable `ssl`, or terminate TLS at the Ingress or Gateway. If the checked files do not expose the dashboard, the
   severity is `info` (case `inside`).
-formerly: [ceph-dashboard-plaintext]
 links:
   - https://rook.io/docs/rook/latest/Storage-Configuration/Monitoring/ceph-dashboard/
 

@@ -14,7 +14,6 @@ docs: |
   - `all-nodes` (info): only a device filter limits the disks.
   - `chosen-nodes` (info): only affinity limits the nodes.
   - `unstable-name` (info): the device name can change at each boot.
-formerly: [ceph-consumes-every-disk]
 links:
   - https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#storage-selection-settings
 

@@ -8,7 +8,6 @@ docs: |
 
   Enable encryption for connections (kernel 5.11 or later) and for disks. A dedicated network or an encrypting network
   plugin also protects the traffic, but the rule cannot detect them.
-formerly: [ceph-traffic-unencrypted]
 links:
   - https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#network-configuration-settings
   - https://rook.io/docs/rook/latest/Storage-Configuration/Advanced/key-management-system/

@@ -12,7 +12,6 @@ docs: |
   The rule counts the nodes listed in the CephCluster, or claims that are spread across hosts. With `useAllNodes` (the
   chart's default), it uses the cluster's `nodes` from the configuration. For zone-level pools it uses `zones`. If the
   number is unknown, it reports nothing.
-formerly: [ceph-pool-needs-more-hosts]
 links:
   - https://rook.io/docs/rook/latest/CRDs/Block-Storage/ceph-block-pool-crd/
   - https://rook.io/docs/rook/latest/CRDs/Block-Storage/ceph-block-pool-crd/#erasure-coded

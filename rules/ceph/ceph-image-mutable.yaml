@@ -9,7 +9,6 @@ docs: |
   Pin the full version or a digest. An image that comes from the chart's defaults is not reported.
 
   Case `unsupported` reports `allowUnsupported`, which permits Ceph versions that Rook was not tested with.
-formerly: [ceph-version-floating]
 links:
   - https://rook.io/docs/rook/latest/Upgrade/ceph-upgrade/#ceph-images
   - https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#ceph-container-images

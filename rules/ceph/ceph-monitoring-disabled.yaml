@@ -8,7 +8,6 @@ docs: |
 
   Your own monitor for `rook-ceph-mgr` also satisfies the rule. If the checked files do not use Prometheus, the severity
   is `info` (case `no-prometheus`).
-formerly: [ceph-not-monitored]
 links:
   - https://rook.io/docs/rook/latest/Storage-Configuration/Monitoring/ceph-monitoring/
 

@@ -11,7 +11,6 @@ docs: |
   - `preferred` (info): the constraints use only `ScheduleAnyway`.
   - `portable`: the set is marked portable, but its node-local volumes cannot move.
   - `file-system`: the claim requests a file system, but Ceph needs a block device.
-formerly: [ceph-osds-not-spread]
 links:
   - https://rook.io/docs/rook/latest/CRDs/Cluster/pvc-cluster/
 

@@ -8,7 +8,6 @@ docs: |
 
   Enable `managePodBudgets`. It is off by default, but on in Rook's chart. Your own PodDisruptionBudget for
   `rook-ceph-osd` also satisfies the rule. In a declared single-node cluster, the severity is `info` (case `only-node`).
-formerly: [ceph-disruption-budgets-off]
 links:
   - https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#cluster-settings
   - https://github.com/rook/rook/blob/master/design/ceph/ceph-managed-disruptionbudgets.md

@@ -13,7 +13,6 @@ docs: |
   - `prepare-limit`: the job that prepares disks should have no memory limit.
   - `tight` (info): an OSD has less than 4Gi.
   - `other-daemon` (info): a metadata server or gateway has no requests.
-formerly: [ceph-daemons-without-resources]
 links:
   - https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#cluster-wide-resources-configuration-settings
   - https://docs.ceph.com/en/latest/start/hardware-recommendations/

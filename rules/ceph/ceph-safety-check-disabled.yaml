@@ -10,7 +10,6 @@ docs: |
   - `health` (warning): without health checks, hanging monitors and daemons are not replaced.
   - `muted` (info): health warnings are muted.
   - `traces` (info): diagnostic data is not collected.
-formerly: [ceph-safety-checks-skipped]
 links:
   - https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#cluster-settings
   - https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#health-settings

@@ -7,10 +7,10 @@ use seaworthy_model::{Object, ObjectSet, Selector};
 use seaworthy_yaml::Node;
 
 /// Upper limit of the comparisons in one set, to bound the work on hostile input.
-const MAX_COMPARED: usize = 2_000_000;
+const MAX_COMPARISONS: usize = 2_000_000;
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
-    let (change, mut left) = (context.change()?, MAX_COMPARED);
+    let (change, mut left) = (context.change()?, MAX_COMPARISONS);
     let all: Vec<usize> = (0..context.objects.len()).collect();
     let updated: Vec<usize> = change.updates().iter().map(|update| update.index).collect();
     for (index, owner) in context.objects.iter().enumerate() {

@@ -22,6 +22,7 @@ peers:
   kubescape: [C-0130, C-0067, C-0160]
   nsa: ['8.0', '8.1']
   cis: ['1.2.16', '3.2.1']
+silences: [apiserver-audit-retention-too-low]
 
 examples:
   bad:

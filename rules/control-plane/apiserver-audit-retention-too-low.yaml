@@ -21,7 +21,6 @@ cases:
   max-backup: {}
   max-size: {}
   no-log: { help: "set `--audit-log-path`, `--audit-policy-file` and the retention flags" }
-yields-to: [apiserver-audit-disabled]
 peers:
   trivy: [KCV-0020, KCV-0021, KCV-0022]
   checkov: [CKV_K8S_92, CKV_K8S_93, CKV_K8S_94]

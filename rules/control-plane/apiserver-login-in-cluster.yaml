@@ -11,7 +11,6 @@ docs: |
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/authentication/#openid-connect-tokens
 help: host the identity provider elsewhere, or keep a tested emergency client certificate
-formerly: [apiserver-login-depends-on-cluster]
 
 examples:
   bad:

@@ -75,7 +75,6 @@ cases:
             properties:
               privateClusterConfig: { not: { required: [enablePrivateEndpoint], properties: { enablePrivateEndpoint: { const: true } } } }
     assert: { properties: { spec: { required: [masterAuthorizedNetworksConfig] } } }
-formerly: [api-server-open-to-world]
 
 examples:
   bad:

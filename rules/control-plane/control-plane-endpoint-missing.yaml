@@ -17,7 +17,6 @@ help: |
   set a DNS name for the control plane:
   controlPlaneEndpoint: k8s-api.example.com:6443
 assert: { required: [controlPlaneEndpoint] }
-formerly: [kubeadm-without-control-plane-endpoint]
 
 examples:
   bad:

@@ -17,7 +17,6 @@ cases:
   untainted: {}
   tolerated: {}
   pinned: {}
-formerly: [workloads-on-control-plane]
 
 examples:
   bad:

@@ -24,7 +24,6 @@ cases:
   removed: {}
   loop: {}
   kubernetes: {}
-formerly: [corefile-gaps]
 
 examples:
   bad:

@@ -12,7 +12,6 @@ links:
   - https://kops.sigs.k8s.io/operations/high_availability/
 needs: [etcdClusters]
 help: give each member's instance group a subnet in a different zone
-formerly: [etcd-members-share-zone]
 
 examples:
   bad:

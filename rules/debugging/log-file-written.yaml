@@ -2,7 +2,6 @@ summary: Container writes its log to a file
 severity: warning
 default: on
 since: 0.1.0
-formerly: [logs-to-files]
 docs: |
   `kubectl logs` and log collectors read only standard output and standard error. Most applications log there if you set
   the path to `-` or `/dev/stdout`, or leave it unset. Otherwise, use `/proc/1/fd/1` or a sidecar.

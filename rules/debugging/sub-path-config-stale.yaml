@@ -2,7 +2,6 @@ summary: ConfigMap or Secret mounted with `subPath` is never updated
 severity: info
 default: on
 since: 0.1.0
-formerly: [subpath-never-updates]
 docs: |
   The kubelet updates a mounted ConfigMap or Secret within about a minute. A file mounted with `subPath` is never
   updated, so the container keeps using an old certificate or setting.

@@ -31,7 +31,6 @@ server: warns
 cases:
   no-removal-date: { severity: info }
   removed: { default: opt-in }
-yields-to: [api-version-removed]
 
 examples:
   bad:

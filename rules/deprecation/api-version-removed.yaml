@@ -30,6 +30,7 @@ peers:
   popeye: ['403']
   monokle: [K8S003]
   pluto: [removed-api]
+silences: [api-version-deprecated]
 
 target: object
 server: refuses

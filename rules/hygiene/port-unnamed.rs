@@ -1,13 +1,11 @@
 //! Ports that are used by number.
 
+use seaworthy_base::budget::MAX_COMPARED_EACH;
 use seaworthy_engine::{Diagnostic, ObjectContext};
 use seaworthy_model::Workload;
 use seaworthy_yaml::Node;
 
 use crate::reliability::probe::PROBES;
-
-/// Maximum number of backends per Ingress, to bound the work on hostile input.
-const MAX_COMPARED: usize = 64;
 
 pub(crate) fn check(context: &ObjectContext) {
     if let Some(workload) = context.as_workload() {
@@ -102,7 +100,7 @@ fn check_ingress(context: &ObjectContext) {
         .items_at("/spec/rules")
         .flat_map(|rule| rule.items_at("/http/paths"));
     let services = paths.filter_map(|path| path.at("/backend/service"));
-    for service in services.take(MAX_COMPARED) {
+    for service in services.take(MAX_COMPARED_EACH) {
         let (Some(name), Some(number)) = (service.get("name"), service.at("/port/number")) else {
             continue;
         };

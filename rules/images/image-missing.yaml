@@ -13,6 +13,7 @@ peers:
   checkov: [CKV_K8S_14]
   kics: [583053b7-e632-46f0-b989-f81ff8045385]
   kube-score: [container-resources]
+silences: [object-invalid]
 
 target: container
 server: refuses

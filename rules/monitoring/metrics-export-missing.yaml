@@ -11,7 +11,6 @@ docs: |
 links:
   - https://prometheus-operator.dev/docs/api-reference/api/#monitoring.coreos.com/v1.RemoteWriteSpec
   - https://thanos.io/tip/components/sidecar.md/
-formerly: [metrics-never-leave-cluster]
 help: |
   send metrics to an external system:
   remoteWrite:

@@ -1,5 +1,6 @@
 //! Monitoring that depends on the storage that it monitors.
 
+use seaworthy_base::budget::MAX_COMPARED;
 use seaworthy_base::value::glob::matches;
 use seaworthy_engine::{Diagnostic, SetContext};
 use seaworthy_model::Object;
@@ -32,9 +33,6 @@ const SYSTEMS: &[(&str, &str, &str, &str)] = &[
         "Mayastor",
     ),
 ];
-
-/// Maximum number of objects per kind to search for storage servers.
-const MAX_COMPARED: usize = 1024;
 
 pub(crate) fn check(context: &SetContext) {
     let mut found = Vec::new();

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use rustc_hash::FxHashMap;
+use seaworthy_base::budget::MAX_COMPARED;
 use seaworthy_base::value::placeholder;
 use seaworthy_model::graph::shares;
 use seaworthy_model::{Object, ObjectSet, Selector};
@@ -10,9 +11,6 @@ use seaworthy_yaml::Node;
 
 /// The API group of the Prometheus operator.
 pub(super) const GROUP: &str = "monitoring.coreos.com";
-
-/// Maximum number of candidates per monitor, to bound the work on hostile input.
-const MAX_COMPARED: usize = 1024;
 
 /// The kind of target that a monitor scrapes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,7 +6,7 @@ use seaworthy_model::graph::Graph;
 use seaworthy_model::{Object, Selector, Workload};
 use seaworthy_yaml::Node;
 
-use super::policy::MAX_COMPARED;
+use super::policy::MAX_POLICIES;
 
 /// The API group of Cilium.
 pub(super) const GROUP: &str = "cilium.io";
@@ -22,7 +22,7 @@ pub(super) fn selecting_specs<'s, 't>(
 ) -> impl Iterator<Item = Node<'t>> {
     let of_namespace = graph.of_kind((GROUP, "CiliumNetworkPolicy"), namespace);
     let of_cluster = graph.of_kind((GROUP, CLUSTERWIDE), None);
-    let policies = of_namespace.chain(of_cluster).take(MAX_COMPARED);
+    let policies = of_namespace.chain(of_cluster).take(MAX_POLICIES);
     let specs = policies.flat_map(|(_, object)| specs(object));
     specs.filter(move |spec| selects(*spec, workload))
 }

@@ -1,5 +1,6 @@
 //! Network plugins that do not enforce policies.
 
+use seaworthy_base::budget::MAX_COMPARED;
 use seaworthy_base::value::ImageReference;
 use seaworthy_engine::{Anchor, ObjectContext, label_in};
 use seaworthy_model::Object;
@@ -28,9 +29,6 @@ const ENGINES: &[&str] = &[
     "ovn-kube",
     "weave-npc",
 ];
-
-/// Maximum number of workloads to search for a policy controller, to bound the work on hostile input.
-const MAX_COMPARED: usize = 1024;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let data = context.node.entries_at("data");

@@ -21,7 +21,7 @@ const ADDRESS_ANNOTATIONS: &[&str] = &[
 ];
 
 /// Maximum number of workloads to compare per host port, to bound the work on hostile input.
-const MAX_COMPARED: usize = 16;
+const MAX_PER_PORT: usize = 16;
 
 /// An address that must be unique in the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -151,7 +151,7 @@ fn host_ports(context: &SetContext) {
             if let Some(&rival) = rival {
                 check_port(context, port, rival, (workload.index, node));
             }
-            if earlier.len() < MAX_COMPARED {
+            if earlier.len() < MAX_PER_PORT {
                 earlier.push((workload.index, node));
             }
         }

@@ -1,5 +1,6 @@
 //! Ingresses without a class in a cluster without a default.
 
+use seaworthy_base::budget::MAX_COMPARED_EACH;
 use seaworthy_engine::{Anchor, ObjectContext};
 use seaworthy_model::{Object, ObjectSet};
 
@@ -17,9 +18,6 @@ const TAKES_ALL: &[&str] = &[
 /// Flags that enable this in other controllers.
 const TAKES_ALL_FLAGS: &[&str] = &["watch-ingress-without-class", "empty-ingress-class"];
 
-/// Maximum number of classes and controllers, to bound the work on hostile input.
-const MAX_COMPARED: usize = 64;
-
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let spec = context
         .node
@@ -27,7 +25,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         .filter(|_| class(context.node).is_none())?;
     let graph = context.graph();
     let kind = ("networking.k8s.io", "IngressClass");
-    let classes: Vec<_> = graph.of_kind(kind, None).take(MAX_COMPARED).collect();
+    let classes: Vec<_> = graph.of_kind(kind, None).take(MAX_COMPARED_EACH).collect();
     let (first, object) = classes.first()?;
     let takes = |(_, class): &(usize, &Object)| takes_all(class);
     // GKE's built-in controller serves them:
@@ -68,7 +66,7 @@ fn has_classless_controller(set: &ObjectSet) -> bool {
         .graph()
         .with_role(seaworthy_model::WorkloadRole::IngressController);
     let mut objects = controllers
-        .take(MAX_COMPARED)
+        .take(MAX_COMPARED_EACH)
         .map(|index| &set.objects[index]);
     objects.any(|object| {
         let text = object.root.raw();

@@ -5,7 +5,7 @@ use seaworthy_model::Object;
 
 use super::cilium;
 use super::policy::{
-    Direction, MAX_COMPARED, OTHER_POLICIES, {self},
+    Direction, MAX_POLICIES, OTHER_POLICIES, {self},
 };
 
 /// Namespaces of the system, whose pods come from elsewhere.
@@ -16,7 +16,7 @@ pub(crate) fn check(context: &ObjectContext) {
     let graph = context.graph();
     let name = Some(&*object.name);
     let has_other = |&kind: &(&str, &str)| {
-        let mut policies = graph.of_kind(kind, name).take(MAX_COMPARED);
+        let mut policies = graph.of_kind(kind, name).take(MAX_POLICIES);
         policies.any(|(_, policy)| {
             policy.kind != cilium::CLUSTERWIDE || cilium::may_hold_everywhere(policy)
         })
@@ -26,7 +26,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
     let mut policies = graph
         .of_kind(("networking.k8s.io", "NetworkPolicy"), name)
-        .take(MAX_COMPARED);
+        .take(MAX_POLICIES);
     let is_strict = context.params.is_set("default-deny");
     if policies.any(|(_, policy)| !is_strict || denies_by_default(policy)) {
         return;

@@ -6,7 +6,7 @@ use seaworthy_model::{Object, Selector};
 use seaworthy_yaml::Node;
 
 use super::policy::{
-    Direction, MAX_COMPARED, OTHER_POLICIES, {self},
+    Direction, MAX_POLICIES, OTHER_POLICIES, {self},
 };
 
 /// The cluster DNS ports: standard, OpenShift and Gardener.
@@ -115,7 +115,7 @@ fn is_complemented(context: &ObjectContext) -> bool {
     let mut others = graph
         .of_kind(kind, namespace)
         .filter(|(other, _)| *other != context.index)
-        .take(MAX_COMPARED);
+        .take(MAX_POLICIES);
     others.any(|(_, other)| {
         let spec = other.root.get("spec");
         let mut rules = spec
@@ -136,6 +136,6 @@ fn overlaps(
 ) -> bool {
     let mut asked = other.equalities();
     let is_wider = asked.all(|pair| own.equalities().any(|own| own == pair));
-    let mut pods = context.graph().chosen(own, namespace).take(MAX_COMPARED);
+    let mut pods = context.graph().chosen(own, namespace).take(MAX_POLICIES);
     is_wider || pods.any(|workload| policy::selects(other, workload))
 }

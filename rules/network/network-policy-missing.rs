@@ -4,7 +4,7 @@ use seaworthy_engine::WorkloadContext;
 
 use super::cilium;
 use super::policy::{
-    Direction, MAX_COMPARED, OTHER_POLICIES, {self},
+    Direction, MAX_POLICIES, OTHER_POLICIES, {self},
 };
 
 pub(crate) fn check(context: &WorkloadContext) {
@@ -26,7 +26,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     let of_cilium: Vec<_> = cilium::selecting_specs(graph, namespace, workload).collect();
     let policies = graph
         .of_kind(("networking.k8s.io", "NetworkPolicy"), namespace)
-        .take(MAX_COMPARED);
+        .take(MAX_POLICIES);
     let choosing: Vec<_> = policies
         .filter(|(_, object)| {
             policy::selector(object).is_none_or(|one| policy::selects(&one, workload))

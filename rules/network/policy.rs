@@ -82,7 +82,7 @@ pub(super) const OTHER_POLICIES: &[(&str, &str)] = &[
 ];
 
 /// Maximum number of policies to compare per namespace, to bound the work on hostile input.
-pub(super) const MAX_COMPARED: usize = 128;
+pub(super) const MAX_POLICIES: usize = 128;
 
 /// Whether a port or port range of a policy includes this number. One without a number might.
 pub(super) fn covers_port(port: Node, number: i64) -> bool {

@@ -25,6 +25,7 @@ peers:
   kubescape: [C-0191]
   datree: [CIS_INVALID_VALUE_BIND_IMPERSONATE_ESCALATE]
   cis: ['5.1.8']
+silences: [rbac-role-write-granted]
 
 target: rbac-rule
 topic: granted-rights

@@ -14,7 +14,6 @@ peers:
 
 target: rbac-rule
 topic: granted-rights
-yields-to: [rbac-escalation-verb-granted]
 when:
   self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
 message: "{kind} `{object}` can modify roles or bindings cluster-wide"

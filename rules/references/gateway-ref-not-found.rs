@@ -8,7 +8,7 @@ use seaworthy_model::graph::ObjectRef;
 use seaworthy_yaml::Node;
 
 use super::missing::missing;
-use super::{MAX_COMPARED, MAX_PER_NAME};
+use super::{MAX_PER_NAME, MAX_TARGETS};
 
 const GROUP: &str = "gateway.networking.k8s.io";
 
@@ -18,12 +18,12 @@ pub(crate) fn check(context: &ObjectContext) {
         class(context);
         return;
     }
-    for parent in context.node.items_at("/spec/parentRefs").take(MAX_COMPARED) {
+    for parent in context.node.items_at("/spec/parentRefs").take(MAX_TARGETS) {
         on_gateway(context, object, parent);
     }
     let rules = context.node.items_at("/spec/rules");
     let backends = rules.flat_map(|rule| rule.items_at("/backendRefs"));
-    for backend in backends.take(MAX_COMPARED) {
+    for backend in backends.take(MAX_TARGETS) {
         to_service(context, object, backend);
     }
 }
@@ -71,7 +71,7 @@ fn on_gateway<'t>(
     let listeners: Vec<_> = gateway
         .root
         .items_at("/spec/listeners")
-        .take(MAX_COMPARED)
+        .take(MAX_TARGETS)
         .collect();
     let place = gateway.root.at("/spec/listeners")?;
     let section = parent.get("sectionName");
@@ -187,7 +187,7 @@ fn is_granted(context: &ObjectContext, route: &Object, there: &str) -> bool {
     let graph = context.graph();
     let mut grants = graph
         .of_kind((GROUP, "ReferenceGrant"), Some(there))
-        .take(MAX_COMPARED);
+        .take(MAX_TARGETS);
     grants.any(|(_, grant)| {
         grant.root.items_at("/spec/from").any(|from| {
             let namespace = from.text_at("namespace");

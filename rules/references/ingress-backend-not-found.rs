@@ -7,7 +7,7 @@ use seaworthy_model::graph::{ObjectRef, only_redirects};
 use seaworthy_yaml::Node;
 
 use super::missing::missing;
-use super::{MAX_COMPARED, MAX_PER_NAME};
+use super::{MAX_PER_NAME, MAX_TARGETS};
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let spec = context
@@ -20,7 +20,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         .flat_map(Node::items)
         .filter_map(|path| path.get("backend"));
     let default = spec.get("defaultBackend").or_else(|| spec.get("backend"));
-    for backend in backends.chain(default).take(MAX_COMPARED) {
+    for backend in backends.chain(default).take(MAX_TARGETS) {
         if let Some((name, port)) = named(backend) {
             evaluate(context, name, port);
         }

@@ -52,4 +52,4 @@ pub(super) mod volume_claim_ref_not_found;
 const MAX_PER_NAME: usize = 32;
 
 /// Maximum number of pods per Service or backends per Ingress, for the same reason.
-const MAX_COMPARED: usize = 256;
+const MAX_TARGETS: usize = 256;

@@ -5,7 +5,7 @@ use seaworthy_engine::{Diagnostic, ObjectContext};
 use seaworthy_model::{Object, Selector};
 use seaworthy_yaml::Node;
 
-use super::MAX_COMPARED;
+use super::MAX_TARGETS;
 use super::unmatched::is_open;
 
 /// Namespaces that every cluster has.
@@ -23,7 +23,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
             .filter_map(|rule| rule.get(peers))
             .flat_map(Node::items)
     });
-    for peer in peers.take(MAX_COMPARED) {
+    for peer in peers.take(MAX_TARGETS) {
         match peer.get("namespaceSelector") {
             Some(node) => namespace(context, node),
             None => peer
@@ -64,7 +64,7 @@ fn namespace<'c, 't>(context: &'c ObjectContext<'_, 't>, node: Node<'t>) -> Opti
     let graph = context.graph();
     let mut namespaces = graph
         .of_kind(("", "Namespace"), None)
-        .take(MAX_COMPARED)
+        .take(MAX_TARGETS)
         .peekable();
     namespaces.peek()?;
     let is_given = selector.values().any(|value| GIVEN.contains(&value));

@@ -8,7 +8,7 @@ use seaworthy_model::graph::{ObjectRef, custom_references, is_usual_class};
 use seaworthy_model::{Object, every};
 use seaworthy_yaml::Node;
 
-use super::MAX_COMPARED;
+use super::MAX_TARGETS;
 use super::missing::{missing, name_of};
 
 /// A reference to an object.
@@ -37,7 +37,7 @@ const CUSTOM_RESOURCE: &str = "custom-resource";
 
 pub(crate) fn check(context: &ObjectContext) {
     let pod = context.as_workload().map(|workload| workload.pod.spec);
-    for named in named(context.object, pod).into_iter().take(MAX_COMPARED) {
+    for named in named(context.object, pod).into_iter().take(MAX_TARGETS) {
         evaluate(context, &named);
     }
 }

@@ -7,7 +7,7 @@ use seaworthy_model::graph::{ObjectRef, Reference, Referent};
 use seaworthy_yaml::Node;
 
 use super::missing::missing;
-use super::{MAX_COMPARED, MAX_PER_NAME};
+use super::{MAX_PER_NAME, MAX_TARGETS};
 
 /// Checks a pod's required references to one kind.
 pub(super) fn check(context: &ObjectContext, to: Referent) {
@@ -40,7 +40,7 @@ fn evaluate<'t>(context: &ObjectContext<'_, 't>, index: usize, reference: &Refer
     let Some(mark) = data(object).next() else {
         return;
     };
-    for node in reference.keys().take(MAX_COMPARED) {
+    for node in reference.keys().take(MAX_TARGETS) {
         let key = node.text();
         let is_lacking = named.iter().all(|(_, object)| lacks(object, &key));
         let is_known =
@@ -70,7 +70,7 @@ fn lacks(object: &Object, key: &str) -> bool {
     let may_be = |other: &str| other == key || other == MAP || placeholder::is_unknown(other);
     let is_generated = object.annotation(GENERATED).is_some_and(|list| {
         list.split(',')
-            .take(MAX_COMPARED)
+            .take(MAX_TARGETS)
             .any(|listed| listed.trim() == key)
     });
     let is_searched = keys().next().is_some() && keys().nth(MAX_KEYS).is_none();

@@ -9,12 +9,12 @@ use seaworthy_model::graph::{MissingReason, ObjectRef, Referent};
 use seaworthy_yaml::Node;
 
 use super::missing::missing;
-use super::{MAX_COMPARED, pod};
+use super::{MAX_TARGETS, pod};
 
 pub(crate) fn check(context: &ObjectContext) {
     pod::check(context, Referent::Secret);
     let pod = context.as_workload().map(|workload| workload.pod.spec);
-    for (case, node, namespace) in named(context.object, pod).into_iter().take(MAX_COMPARED) {
+    for (case, node, namespace) in named(context.object, pod).into_iter().take(MAX_TARGETS) {
         let wanted = ObjectRef {
             group: "",
             kind: "Secret",

@@ -5,7 +5,7 @@ use seaworthy_engine::{ObjectContext, label_in};
 use seaworthy_model::{Selector, Workload};
 use seaworthy_yaml::Node;
 
-use super::MAX_COMPARED;
+use super::MAX_TARGETS;
 use super::alternatives::unless_alternatives;
 
 /// Controllers that keep a number of pods.
@@ -35,7 +35,7 @@ fn mutual<'t>(context: &ObjectContext<'_, 't>, own: Workload<'_, 't>) -> Option<
     let namespace = own.object.namespace.as_deref();
     let chosen = context.graph().chosen(&selector, namespace);
     let mut earlier = chosen
-        .take(MAX_COMPARED)
+        .take(MAX_TARGETS)
         .filter(|other| other.index < own.index);
     let other = earlier.find(|other| {
         let selector = selector_of(*other);
@@ -96,7 +96,7 @@ fn is_same(one: Workload, other: Workload) -> bool {
 /// Reports a Service that selects two workloads with different ports.
 fn mixed(context: &ObjectContext) -> Option<()> {
     let index = context.index;
-    let edges = context.graph().workloads_of(index).take(MAX_COMPARED);
+    let edges = context.graph().workloads_of(index).take(MAX_TARGETS);
     let mut serving = edges
         .filter_map(|edge| Some((edge, context.workload(edge.to.object)?)))
         .filter(|(_, workload)| workload.is_long_running() && !has_track(*workload));

@@ -8,12 +8,12 @@ use seaworthy_engine::{Diagnostic, ObjectContext};
 use seaworthy_model::Workload;
 use seaworthy_yaml::Node;
 
-use super::MAX_COMPARED;
+use super::MAX_TARGETS;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let edges = context.graph().workloads_of(context.index);
     let selected: Vec<_> = edges
-        .take(MAX_COMPARED)
+        .take(MAX_TARGETS)
         .filter_map(|edge| Some((context.workload(edge.to.object)?, edge.to.node)))
         .filter(|(workload, _)| workload.is_long_running())
         .collect();

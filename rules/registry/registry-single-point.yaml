@@ -17,7 +17,6 @@ cases:
   one-pod: {}
   volume-not-shared:
     help: use a `ReadWriteMany` volume or an object store
-yields-to: [registry-storage-unsafe]
 examples:
   bad:
     - |

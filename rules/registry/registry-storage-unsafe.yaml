@@ -31,7 +31,7 @@ cases:
       store images in an external object store or a claim:
       persistence:
         enabled: true
-silences: [stateful-set-claim-missing]
+silences: [stateful-set-claim-missing, registry-single-point]
 examples:
   bad:
     - |

@@ -13,6 +13,7 @@ links:
   - https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/
 peers:
   polaris: [hpaMaxAvailability]
+silences: [object-invalid]
 
 target: object
 kinds: [autoscaling/HorizontalPodAutoscaler]

@@ -70,7 +70,6 @@ cases:
         periodSeconds: 30
         failureThreshold: 5
     assert: *asked
-yields-to: [readiness-probe-missing]
 
 examples:
   bad:

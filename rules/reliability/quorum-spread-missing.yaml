@@ -2,7 +2,6 @@ summary: Quorum members are not spread or have an even count
 severity: warning
 default: on
 since: 0.1.0
-formerly: [quorum-without-spread]
 docs: |
   Systems such as etcd, ZooKeeper and Consul need a majority of their members. Run three or five, and separate them with
   a topology spread constraint or pod anti-affinity.

@@ -2,7 +2,6 @@ summary: Long initial delay is used instead of a startup probe
 severity: info
 default: opt-in
 since: 0.1.0
-formerly: [liveness-delay-instead-of-startup-probe]
 docs: |
   A liveness probe's `initialDelaySeconds` is a guess at the slowest startup. If it is too short, slow starts end in a
   restart loop. If it is too long, an early hang goes unnoticed for minutes.

@@ -15,6 +15,7 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   - https://kubernetes.io/docs/concepts/policy/limit-range/
+silences: [object-invalid]
 
 target: object
 help: |

@@ -30,8 +30,7 @@ peers:
   datree: [CONTAINERS_MISSING_CPU_REQUEST_KEY, CONTAINERS_MISSING_MEMORY_LIMIT_KEY, CONTAINERS_MISSING_MEMORY_REQUEST_KEY]
   popeye: ['106', '107']
   monokle: [KBP002, OPA-KSV015, KBP005, OPA-KSV018, KBP004, OPA-KSV016]
-formerly: [cpu-request-missing, memory-limit-missing, memory-request-missing]
-silences: [cpu-request-missing, memory-limit-missing, memory-request-missing]
+combines: [cpu-request-missing, memory-limit-missing, memory-request-missing]
 
 target: container
 only: [regular, sidecar]

@@ -28,7 +28,6 @@ target: object
 server: refuses
 cases:
   consequence: { severity: info, server: refuses }
-yields-to: [image-missing, volume-mount-invalid, hpa-range-empty, request-exceeds-limit]
 
 examples:
   bad:

@@ -34,7 +34,7 @@ target: object
 help: revoke the credential, then use an external or encrypted Secret
 params:
   allowed: []
-silences: [secret-literal-in-env, secret-in-config-map]
+silences: [secret-literal-in-env, secret-in-config-map, secret-manifest-plaintext]
 cases:
   aws: {}
   azure: {}

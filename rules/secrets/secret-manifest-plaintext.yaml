@@ -15,7 +15,6 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/security/secrets-good-practices/
   - https://github.com/getsops/sops
-yields-to: [credential-literal]
 needs: [core/Secret]
 peers:
   kics: [b9c83569-459b-4110-8f79-6305aa33cb37]

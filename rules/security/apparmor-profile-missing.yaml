@@ -13,10 +13,10 @@ peers:
   kubesec: [ApparmorAny]
   kics: [8b36775e-183d-4d46-b0f7-96a6f34a723f]
   nsa: ['1.9']
+silences: [linux-hardening-missing]
 
 target: container
 unless: [windows-pod]
-yields-to: [apparmor-unconfined]
 help: |
   set it in the container's or the pod's security context:
   securityContext:

@@ -17,6 +17,7 @@ peers:
   trivy: [KSV-0002]
   monokle: [PSS107, OPA-KSV002]
   pss: [baseline/apparmor]
+silences: [apparmor-profile-missing]
 
 target: pod
 needs: [appArmorProfile, annotations]

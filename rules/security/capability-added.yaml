@@ -24,7 +24,6 @@ peers:
   cis: ['5.2.9']
 
 target: container
-yields-to: [capability-unknown, capability-dangerous-added]
 message: container `{name}` adds capability `{value}`, which is not allowed
 help: |
   add only allowed capabilities that the application needs:

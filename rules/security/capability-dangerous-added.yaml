@@ -25,6 +25,7 @@ peers:
   kubescape: [C-0046]
   datree: [CONTAINERS_INVALID_CAPABILITIES_VALUE]
   monokle: [KBP100, OPA-KSV005]
+silences: [capability-added, capability-net-raw-retained]
 
 target: container
 message: container `{name}` adds `{value}`, which is close to root on the node

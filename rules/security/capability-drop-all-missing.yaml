@@ -19,6 +19,7 @@ peers:
   monokle: [KBP103, PSS206, OPA-KSV003]
   pss: [restricted/capabilities]
   cis: ['5.2.10']
+silences: [capability-net-raw-retained, linux-hardening-missing]
 
 target: container
 unless: [windows-pod]

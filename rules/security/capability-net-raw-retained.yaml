@@ -19,7 +19,6 @@ peers:
 
 target: container
 unless: [windows-pod]
-yields-to: [capability-drop-all-missing, capability-dangerous-added]
 message: container `{name}` keeps `NET_RAW` and can forge packets
 help: |
   drop `NET_RAW`, or preferably all capabilities:

@@ -12,6 +12,7 @@ docs: |
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/#set-capabilities-for-a-container
   - https://man7.org/linux/man-pages/man7/capabilities.7.html
+silences: [capability-added]
 
 target: container
 message: container `{name}` lists the unknown capability `{value}`

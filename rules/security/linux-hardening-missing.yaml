@@ -17,7 +17,6 @@ peers:
 
 target: container
 unless: [windows-pod]
-yields-to: [capability-drop-all-missing, seccomp-profile-missing, apparmor-profile-missing]
 help: |
   start with the default seccomp profile:
   securityContext:

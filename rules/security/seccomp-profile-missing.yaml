@@ -24,10 +24,10 @@ peers:
   pss: [restricted/seccomp]
   nsa: ['1.10']
   cis: ['5.7.2']
+silences: [linux-hardening-missing]
 
 target: container
 unless: [windows-pod, seccomp-annotation]
-yields-to: [seccomp-unconfined]
 message: container `{name}` has no seccomp profile
 help: |
   set it in the container's or the pod's security context:

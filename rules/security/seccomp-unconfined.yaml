@@ -20,6 +20,7 @@ peers:
   trivy: [KSV-0104]
   monokle: [PSS110]
   pss: [baseline/seccomp]
+silences: [seccomp-profile-missing]
 
 target: pod
 unless: [windows-pod]

@@ -12,7 +12,6 @@ docs: |
 
   - `operator`: Strimzi's `deleteClaim` and MinIO's `reclaimStorage` have the same effect.
   - `elasticsearch` (info): Elasticsearch deletes claims by default.
-formerly: [claim-retention-deletes-data]
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention
   - https://www.elastic.co/docs/deploy-manage/deploy/cloud-on-k8s/volume-claim-templates

@@ -28,6 +28,7 @@ peers:
   monokle: [PSS105, OPA-KSV023]
   pss: [baseline/hostpath-volumes]
   cis: [5.2.12]
+silences: [volume-type-not-allowed]
 
 target: pod
 needs: [hostPath]

@@ -57,26 +57,24 @@ pub(super) fn selects_one_node(pod: Node) -> bool {
 
 /// Whether the claim can bind a PersistentVolume of the set that has this trait.
 fn has_volume(set: &ObjectSet, claim: Claim, wanted: VolumeTrait) -> bool {
-    const MAX_COMPARED: usize = 100;
+    const MAX_VOLUMES: usize = 100;
     let text = |spec: Node, field| spec.get(field).map(|node| node.text().into_owned());
     let (name, class) = (
         text(claim.spec, "volumeName"),
         text(claim.spec, "storageClassName"),
     );
     let volumes = set.graph().of_kind(("", "PersistentVolume"), None);
-    let mut volumes = volumes
-        .take(MAX_COMPARED)
-        .filter(|(_, volume)| match &name {
-            Some(name) => *name == volume.name,
-            None => {
-                class.is_some()
-                    && volume
-                        .root
-                        .get("spec")
-                        .and_then(|spec| text(spec, "storageClassName"))
-                        == class
-            }
-        });
+    let mut volumes = volumes.take(MAX_VOLUMES).filter(|(_, volume)| match &name {
+        Some(name) => *name == volume.name,
+        None => {
+            class.is_some()
+                && volume
+                    .root
+                    .get("spec")
+                    .and_then(|spec| text(spec, "storageClassName"))
+                    == class
+        }
+    });
     volumes.any(|(_, volume)| source_of(volume, wanted).is_some())
 }
 

@@ -10,7 +10,6 @@ docs: |
   - `no-volumes` (info): the workload could be a Deployment, unless it needs stable names.
 
   For known databases, `database-storage-ephemeral` reports the problem instead.
-formerly: [statefulset-without-claims]
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/
 

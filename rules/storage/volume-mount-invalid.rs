@@ -3,13 +3,11 @@
 use std::borrow::Cow;
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use seaworthy_base::budget::MAX_COMPARED_EACH;
 use seaworthy_base::value::{near, placeholder};
 use seaworthy_engine::{Anchor, WorkloadContext};
 use seaworthy_model::Container;
 use seaworthy_yaml::Node;
-
-/// Upper limit for the volumes that an undefined name is compared with.
-const MAX_COMPARED: usize = 64;
 
 pub(crate) fn check(context: &WorkloadContext) {
     if !context.object.is_builtin() {
@@ -82,7 +80,7 @@ fn undefined(context: &WorkloadContext, container: Container, name: Node, known:
         container.name(),
         name.text()
     );
-    if let Some(near) = near::nearest(&name.text(), known.iter().copied().take(MAX_COMPARED)) {
+    if let Some(near) = near::nearest(&name.text(), known.iter().copied().take(MAX_COMPARED_EACH)) {
         message.push_str(&format!("; did you mean `{near}`?"));
     }
     context

@@ -15,6 +15,7 @@ docs: |
   operators add volumes.
 links:
   - https://kubernetes.io/docs/concepts/storage/volumes/
+silences: [object-invalid]
 
 target: pod
 needs: [volumes, volumeMounts, volumeDevices]

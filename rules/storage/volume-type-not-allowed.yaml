@@ -16,7 +16,6 @@ peers:
   pss: [restricted/volume-types]
 
 target: pod
-yields-to: [host-path-volume]
 help: |
   use a PersistentVolumeClaim:
   volumes:

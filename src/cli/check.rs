@@ -57,10 +57,6 @@ pub(super) struct Check {
     #[arg(long, value_name = "ID,..", value_delimiter = ',')]
     ignore: Vec<String>,
 
-    /// Use the rules and severities of the next minor release.
-    #[arg(long)]
-    preview: bool,
-
     /// Report only findings introduced since this commit; `HEAD` checks uncommitted changes.
     #[arg(long, value_name = "REV", conflicts_with = "write_baseline")]
     since: Option<String>,
@@ -216,7 +212,6 @@ impl Check {
             baseline: self.baseline,
             write_baseline: self.write_baseline,
             locked: self.locked,
-            preview: self.preview,
             allow_empty: self.allow_empty,
             statistics: self.statistics,
             explain_set: self.explain_set,

@@ -5,7 +5,7 @@ use super::{Error, print_text};
 use crate::config::{Page, RuleSource};
 use crate::explain;
 
-/// Prints the page of a rule. `word` is its ID, a former ID or another linter's ID.
+/// Prints the page of a rule. `word` is its ID or another linter's ID.
 pub fn explain(word: &str, page: Page, source: &RuleSource) -> Result<u8, Error> {
     let own = custom_rules(&configuration(source)?, &source.directories)?;
     let pages = match page {

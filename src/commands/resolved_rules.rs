@@ -25,18 +25,6 @@ impl ResolvedRules {
         options: &Options,
     ) -> Result<Self, Error> {
         let mut files = rulebook::files(&own.rules)?;
-        for Embedded { file, .. } in &mut files {
-            if let Some(preview) = file
-                .preview
-                .as_ref()
-                .filter(|preview| !options.preview && preview.is_active())
-            {
-                file.severity = file.severity.min(preview.severity);
-                for (_, case) in &mut file.cases.0 {
-                    case.severity = case.severity.min(Some(preview.severity));
-                }
-            }
-        }
         let as_written = if nested.is_empty() {
             Vec::new()
         } else {
@@ -113,13 +101,13 @@ pub(super) fn compile_all(
     configuration: &Configuration,
 ) -> Result<Vec<Rule>, Error> {
     let make = |rule: Embedded| {
-        if !configuration.sets_params(&rule.id, &rule.file.formerly) {
+        if !configuration.sets_params(&rule.id) {
             return seaworthy_rules::as_written(rule).map_err(fail);
         }
-        let (id, formerly) = (rule.id.clone(), rule.file.formerly.clone());
+        let id = rule.id.clone();
         seaworthy_rules::rule(rule).map_err(|why| {
             configuration
-                .refused(&id, &formerly, &why)
+                .refused(&id, &why)
                 .map_or_else(|| fail(&why), Error::from)
         })
     };

@@ -112,22 +112,21 @@ impl Configuration {
 
     /// Locates the parameters that keep a rule from compiling. Returns `None` if the configuration sets none.
     #[must_use]
-    pub fn refused(&self, id: &str, formerly: &[String], why: &str) -> Option<ConfigError> {
-        let (file, word) = self.params_source(id, formerly)?;
+    pub fn refused(&self, id: &str, why: &str) -> Option<ConfigError> {
+        let (file, word) = self.params_source(id)?;
         let places = Locator::new(file.path.clone(), &file.text);
         let message = format!("invalid parameters for `{id}`: {why}");
         Some(ConfigError::Wrong(vec![places.problem(word.span, message)]))
     }
 
-    /// Whether the configuration sets parameters of a rule, under its current or a former ID.
+    /// Whether the configuration sets parameters of a rule.
     #[must_use]
-    pub fn sets_params(&self, id: &str, formerly: &[String]) -> bool {
-        self.params_source(id, formerly).is_some()
+    pub fn sets_params(&self, id: &str) -> bool {
+        self.params_source(id).is_some()
     }
 
     /// Finds the file and the key that set the parameters of a rule.
-    fn params_source(&self, id: &str, formerly: &[String]) -> Option<(&Self, &Word)> {
-        let is_called = |word: &Word| word.text == id || formerly.contains(&word.text);
+    fn params_source(&self, id: &str) -> Option<(&Self, &Word)> {
         let chain = self.chain().into_iter().rev();
         let mut words = chain.flat_map(|file| {
             let of_overrides = file.overrides.iter().map(|own| &own.rules);
@@ -136,7 +135,7 @@ impl Configuration {
             let given = entries.filter(|(_, setting)| !setting.params.0.is_empty());
             given.map(move |(word, _)| (file, word))
         });
-        words.find(|(_, word)| is_called(word))
+        words.find(|(_, word)| word.text == id)
     }
 }
 

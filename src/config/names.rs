@@ -128,7 +128,7 @@ impl<'r> Names<'r> {
         }
     }
 
-    /// The rule with this id, today or formerly.
+    /// The first rule that this ID names.
     pub(super) fn rule(&self, id: &str) -> Option<usize> {
         self.0.iter().position(|rule| rule.is_called(id))
     }
@@ -188,7 +188,7 @@ fn near_profile(word: &str) -> Option<&'static str> {
 impl Named<'_> {
     fn is_called(&self, id: &str) -> bool {
         self.id == id
-            || self.file.formerly.iter().any(|former| former == id)
+            || self.file.combines.iter().any(|part| part == id)
             || has_peer_id(self.file, id)
     }
 

@@ -54,8 +54,6 @@ pub struct Options {
     pub write_baseline: bool,
     /// Whether stale baseline entries fail the run.
     pub locked: bool,
-    /// Whether rules in preview report with their real severity.
-    pub preview: bool,
     /// Whether to ignore the project around the paths.
     pub isolated: bool,
     /// Values files for the charts, instead of their defaults alone and their `ci/` files.

@@ -78,7 +78,7 @@ pub(super) fn adjust(
     // The rule that combines the others reports it for the whole chart.
     let widest = without_resources
         .into_iter()
-        .max_by_key(|(rule, ..)| (linter.rules[*rule].file.formerly.len(), *rule));
+        .max_by_key(|(rule, ..)| (linter.rules[*rule].file.combines.len(), *rule));
     found.extend(widest.map(|(rule, text, chart)| (rule, empty_resources(text, chart))));
 }
 

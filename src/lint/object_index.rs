@@ -3,14 +3,12 @@
 use std::collections::HashSet;
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use seaworthy_base::budget::MAX_COMPARED;
 use seaworthy_base::finding::{Confidence, Finding, ObjectName, Severity};
 use seaworthy_base::value::near;
 use seaworthy_model::ObjectSet;
 use seaworthy_model::graph::{OBJECT_STORE_HOST, TLS_HOST};
 use seaworthy_project::source::Scripts;
-
-/// Upper limit of the names that are compared with one missing name, to bound the work on hostile input.
-const MAX_COMPARED: usize = 1024;
 
 /// The objects of all sets, and what else can create objects.
 #[derive(Clone, Debug, Default)]

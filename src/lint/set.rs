@@ -380,23 +380,12 @@ fn without_general(
     found: Vec<RuleViolation>,
     is_enforced: &dyn Fn(&RuleViolation) -> bool,
 ) -> Vec<RuleViolation> {
+    let replaced = |specific: &RuleViolation| rules[specific.0].file.replaced_rules();
     let yields = |general: &RuleViolation, specific: &RuleViolation| {
-        let (general_rule, specific_rule) = (&rules[general.0], &rules[specific.0]);
-        let named = specific_rule
-            .file
-            .silences
-            .iter()
-            .any(|id| **id == *general_rule.id)
-            || general_rule
-                .file
-                .yields_to
-                .iter()
-                .any(|id| **id == *specific_rule.id);
-        named && (!is_enforced(general) || is_enforced(specific))
+        replaced(specific).any(|id| *id == *rules[general.0].id)
+            && (!is_enforced(general) || is_enforced(specific))
     };
-    let has_pairs = found.iter().any(|(rule, _)| {
-        !rules[*rule].file.silences.is_empty() || !rules[*rule].file.yields_to.is_empty()
-    });
+    let has_pairs = found.iter().any(|one| replaced(one).next().is_some());
     if !has_pairs {
         return found;
     }

@@ -126,7 +126,7 @@ pub fn names(word: &str, rule: &Rule) -> bool {
 
 fn is_called(rule: &Rule, id: &str) -> bool {
     *rule.id == *id
-        || rule.file.formerly.iter().any(|former| former == id)
+        || rule.file.combines.iter().any(|part| part == id)
         || has_peer_id(&rule.file, id)
 }
 

@@ -178,23 +178,3 @@ fn an_unknown_profile_exits_2_with_a_suggestion() {
     ran.exits(2)
         .complains("unknown profile `kube-lint`; did you mean `kube-linter`?");
 }
-
-#[test]
-fn a_preview_counts_from_its_release_or_on_request() {
-    for (until, flag, code) in [
-        ("99.0", "--quiet", 0),
-        ("99.0", "--preview", 1),
-        ("0.1", "--quiet", 1),
-    ] {
-        let rule = format!(
-            "{{summary: Owner is missing, severity: error, default: on, docs: Why., target: object, message: no owner, assert: {{required: [owner]}}, preview: {{until: '{until}', severity: warning}}}}"
-        );
-        let disk = super::folder(&[("rules/acme-x.yaml", &rule), ("a.yaml", super::SOUND)]);
-        let ran = seaworthy()
-            .inside(disk.path())
-            .check(["--rules", "rules", flag, "a.yaml"])
-            .run();
-        assert!(ran.stdout.contains("acme-x"), "{}", ran.stderr);
-        assert_eq!(ran.code, Some(code), "{until} {flag}");
-    }
-}

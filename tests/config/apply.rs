@@ -125,16 +125,15 @@ fn values_reach_the_rule() {
 
 #[test]
 fn an_invalid_value_is_reported_with_its_location() {
-    let read = configuration("rules:\n  image-unknown:\n    pattern: 'a('\n");
+    let read = configuration("rules:\n  image-untrusted:\n    pattern: 'a('\n");
     let mut files = files();
     read.apply(&mut files).unwrap();
     let file = files.remove(1);
     let made = seaworthy_engine::Rule::new(&file.id, &file.group, file.file, None);
     let why = made.expect_err("`a(` is no pattern");
-    let formerly = ["image-unknown".to_owned()];
-    let refused = read.refused("image-untrusted", &formerly, &why.message);
+    let refused = read.refused("image-untrusted", &why.message);
     let refused = shown_error(&refused.expect("the configuration gives it a value")).concat();
     let begin = "2:3-16 invalid parameters for `image-untrusted`: ";
     assert!(refused.starts_with(begin), "{refused}");
-    assert!(read.refused("host-network", &[], "").is_none());
+    assert!(read.refused("host-network", "").is_none());
 }

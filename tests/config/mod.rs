@@ -56,7 +56,7 @@ fn shown_error(error: &ConfigError) -> Vec<String> {
     }
 }
 
-/// Rules of two groups, with cases, an opt-in rule, a profile, a former name and parameters.
+/// Rules of two groups, with cases, an opt-in rule, a profile, a combined rule and parameters.
 fn files() -> Vec<Embedded> {
     let file = |id: &str, group: &str, more: &str| Embedded {
         id: id.to_owned(),
@@ -76,7 +76,7 @@ fn files() -> Vec<Embedded> {
         file(
             "image-untrusted",
             "security",
-            "severity: error\ndefault: opt-in\nformerly: [image-unknown]\n\
+            "severity: error\ndefault: opt-in\ncombines: [image-unknown]\n\
              params: {registries: [docker.io], at-most: 3, ratio: 0.5, strict: true, names: {}, any: null, pattern: a+}\n\
              assert: {properties: {image: {pattern: {param: pattern}}}}\n",
         ),

@@ -196,11 +196,10 @@ proptest! {
         let after = lint(&text, &format!("overrides: [{{kind: Deployment, rules: {{{rule}: off}}}}]\n"));
         before.retain(|finding| !is_called(finding, &rule) || finding.object.is_none());
         // A general rule takes over when the specific rule is off.
-        let general: Vec<_> = RULES.iter().filter(|own| own.id == rule || own.file.formerly.iter().any(|id| **id == *rule)).map(|own| &own.file.silences).collect();
-        let is_general = |finding: &Finding| general.iter().copied().flatten().any(|id| **id == *finding.rule);
-        let yields = |finding: &Finding| RULES.iter().any(|own| own.id == finding.rule && own.file.yields_to.iter().any(|id| **id == *rule));
-        let after: Vec<_> = after.into_iter().filter(|finding| !is_general(finding) && !yields(finding)).collect();
-        before.retain(|finding| !is_general(finding) && !yields(finding));
+        let general: Vec<_> = RULES.iter().filter(|own| own.id == rule || own.file.combines.iter().any(|id| **id == *rule)).flat_map(|own| own.file.replaced_rules()).collect();
+        let is_general = |finding: &Finding| general.iter().any(|id| **id == *finding.rule);
+        let after: Vec<_> = after.into_iter().filter(|finding| !is_general(finding)).collect();
+        before.retain(|finding| !is_general(finding));
         prop_assert_eq!(all_parts(&before), all_parts(&after));
     }
 }

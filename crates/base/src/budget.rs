@@ -8,6 +8,12 @@ use std::ops::{Add, Div, Sub};
 use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::Relaxed;
 
+/// The most objects that one search compares. It bounds the work on hostile input.
+pub const MAX_COMPARED: usize = 1024;
+
+/// The same for a search that runs again for each object or field.
+pub const MAX_COMPARED_EACH: usize = 64;
+
 /// A step scans or copies this many bytes.
 pub const BYTES_PER_STEP: usize = 16;
 

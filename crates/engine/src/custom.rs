@@ -109,31 +109,18 @@ impl CustomRule {
         &self,
         others: impl Iterator<Item = (&'r str, &'r str, &'r RuleFile)> + Clone,
     ) -> Option<Problem> {
-        let mut names = others.clone().flat_map(|(id, _, file)| {
-            let former = file.formerly.iter().map(String::as_str);
-            former.chain([id]).map(move |name| (name, id))
-        });
-        let own: Vec<_> = self.file.formerly.iter().chain([&self.id]).collect();
-        let taken = names.find(|(name, _)| own.iter().any(|own| own == name));
-        let words = others.flat_map(|(_, group, file)| {
+        let is_taken = others.clone().any(|(id, ..)| id == self.id);
+        let mut words = others.flat_map(|(_, group, file)| {
             let profiles = file.profiles.iter().map(String::as_str);
             profiles.chain([group]).chain(RESERVED)
         });
-        let fault = match taken {
-            Some((name, id)) if name == id => {
-                RuleError::at("", format!("rule `{id}` already exists"))
-                    .help("rename the file, for example with your organization as a prefix")
-            }
-            Some((name, id)) => {
-                RuleError::at("", format!("`{name}` is a former ID of rule `{id}`"))
-                    .help("give it another name")
-            }
-            None => {
-                let mut words = words;
-                let word = words.find(|word| self.id == *word)?;
-                RuleError::at("", format!("`{word}` is the name of a group or profile"))
-                    .help("rename the file")
-            }
+        let fault = if is_taken {
+            RuleError::at("", format!("rule `{}` already exists", self.id))
+                .help("rename the file, for example with your organization as a prefix")
+        } else {
+            let word = words.find(|word| self.id == *word)?;
+            RuleError::at("", format!("`{word}` is the name of a group or profile"))
+                .help("rename the file")
         };
         Some(problem(&self.path, &self.text, &fault))
     }

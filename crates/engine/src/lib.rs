@@ -253,18 +253,3 @@ impl CompiledRule {
         Ok(Self { scope, logic })
     }
 }
-
-impl file::Preview {
-    /// Whether this program is older than the release that ends the preview.
-    #[must_use]
-    pub fn is_active(&self) -> bool {
-        let numbers = |version: &str| {
-            version
-                .split('.')
-                .take(2)
-                .map(|part| part.parse().ok())
-                .collect::<Vec<Option<u32>>>()
-        };
-        numbers(env!("CARGO_PKG_VERSION")) < numbers(&self.until)
-    }
-}

@@ -1,5 +1,6 @@
 //! Facts about a target that a schema cannot see.
 
+use seaworthy_base::budget::MAX_COMPARED;
 use seaworthy_base::value::ImageReference;
 use seaworthy_model::{
     Container, Object, Role, VolumeTrait, WorkloadRole, access, role_of_image, source_of,
@@ -47,8 +48,6 @@ pub(super) fn matches(fact: Predicate, subject: &Subject<'_, '_>) -> bool {
 
 /// Whether the set has volumes of the storage class, and none of them is node-local.
 fn has_shared_volumes(subject: &Subject<'_, '_>) -> bool {
-    /// Bounds the work on hostile input.
-    const MAX_COMPARED: usize = 1024;
     let Some((_, class)) = subject.object else {
         return false;
     };

@@ -7,6 +7,7 @@ mod stored;
 
 use std::borrow::Cow;
 
+use seaworthy_base::budget::MAX_COMPARED;
 use seaworthy_base::value::Quantity;
 use seaworthy_yaml::Node;
 
@@ -408,7 +409,6 @@ fn requests<'t>(pod: &Stored<'t>) -> Vec<stored::Fields<'t>> {
 }
 
 fn is_subset<'t>(part: &Stored<'t>, whole: &Stored<'t>, path: &str) -> bool {
-    const MAX_COMPARED: usize = 1000;
     part.items(path)
         .iter()
         .take(MAX_COMPARED)

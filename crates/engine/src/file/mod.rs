@@ -1,6 +1,4 @@
 //! The format of a rule file. The doc comments here are also the descriptions in its JSON Schema.
-//!
-//! `build.rs` includes this module, so an invalid rule file fails the build.
 
 mod examples;
 
@@ -30,9 +28,6 @@ pub struct RuleFile {
     /// The release that added it. Optional for custom rules.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub since: String,
-    /// A milder severity for a rule that is new or has become stricter.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub preview: Option<Preview>,
     /// The explanation, in Markdown: why it matters, when it does not, and how to fix it.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub docs: String,
@@ -42,9 +37,9 @@ pub struct RuleFile {
     /// The IDs of equivalent checks, by linter.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub peers: BTreeMap<String, Vec<String>>,
-    /// Earlier IDs, and those of the rules whose findings it combines. They also select, configure and suppress it.
+    /// Rules whose findings it reports as one. It replaces them, and their IDs also select, configure and suppress it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub formerly: Vec<String>,
+    pub combines: Vec<String>,
     /// The target to check. A coded rule without one checks the whole set.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub target: Option<Target>,
@@ -102,9 +97,6 @@ pub struct RuleFile {
     /// General rules whose findings this rule replaces at the same location.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub silences: Vec<String>,
-    /// Specific rules whose findings replace this rule's at the same location.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub yields_to: Vec<String>,
     /// Findings with the same topic in one workload are shown as one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub topic: Option<String>,
@@ -136,6 +128,14 @@ impl RuleFile {
             Some(ApiServerAction::Refuses) => Concern::Function,
             _ => Concern::Fitness,
         })
+    }
+
+    /// The rules whose findings it replaces at the same location.
+    pub fn replaced_rules(&self) -> impl Iterator<Item = &str> {
+        self.silences
+            .iter()
+            .chain(&self.combines)
+            .map(String::as_str)
     }
 
     /// Whether the file itself has the logic, as `assert`, `cel` or `flags`. Otherwise the rule needs a function.
@@ -399,17 +399,6 @@ impl<'de> Deserialize<'de> for Cases {
         }
         deserializer.deserialize_map(InOrder)
     }
-}
-
-/// The severity of a rule before a minor release, unless the run has `--preview`.
-#[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
-#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema))]
-#[serde(deny_unknown_fields)]
-pub struct Preview {
-    /// The first release with the real severity, such as `0.2`.
-    pub until: String,
-    /// The highest severity before that release.
-    pub severity: Severity,
 }
 
 /// A requirement for one flag. Without `forbid` and `require`, the flag must be set.

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use rustc_hash::FxHashMap;
+use seaworthy_base::budget::MAX_COMPARED_EACH;
 use seaworthy_base::span::{Location, SourceId};
 use seaworthy_yaml::{Kind, Node};
 
@@ -87,9 +88,6 @@ impl Setting<'_> {
 
 /// The maximum length of a single value, in bytes.
 const MAX_BYTES: usize = 4096;
-
-/// Upper limit for objects with the same name and namespace.
-const MAX_COMPARED: usize = 64;
 
 /// The objects and files that releases can refer to.
 pub(super) struct Index<'s, 't> {
@@ -192,7 +190,7 @@ impl<'s, 't> Index<'s, 't> {
     fn in_config_map(&self, object: &Object<'t>, name: &str, key: &str) -> Option<Layer<'t>> {
         let written =
             places(object).filter_map(|place| self.objects.get(&("ConfigMap", name, place)));
-        let mut all = written.flatten().take(MAX_COMPARED).filter_map(|map| {
+        let mut all = written.flatten().take(MAX_COMPARED_EACH).filter_map(|map| {
             let value = map.root.get("data")?.get(key)?;
             Some(Layer::Text(map.source, value))
         });
@@ -215,7 +213,7 @@ impl<'s, 't> Index<'s, 't> {
             .filter_map(|place| self.objects.get(&("HelmChartConfig", &*object.name, place)));
         let config = configs
             .flatten()
-            .take(MAX_COMPARED)
+            .take(MAX_COMPARED_EACH)
             .find_map(|config| content(config));
         let secrets = object.root.at("/spec/valuesSecrets");
         let settings = object.root.entries_at("/spec/set").map(|value| {

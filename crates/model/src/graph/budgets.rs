@@ -1,5 +1,7 @@
 //! PodDisruptionBudgets and the pods that they protect.
 
+use seaworthy_base::budget::MAX_COMPARED;
+
 use super::index::HashIndex;
 use super::pods::{label, labels};
 use super::{Edge, Graph, shares};
@@ -16,9 +18,8 @@ pub(super) struct Budgets {
     by_namespace: HashIndex,
 }
 
-/// Upper limits for budgets kept and compared per workload, to bound the work on hostile input.
+/// Upper limit for budgets kept per workload, to bound the work on hostile input.
 const MAX_COUNT: usize = 32;
-const MAX_COMPARED: usize = 1024;
 
 impl<'s, 't> Graph<'s, 't> {
     /// The budgets that protect the pods of a workload, in the order of the set: from the selector to the labels.

@@ -1,5 +1,6 @@
 //! Finds the pods that a selector matches or nearly matches.
 
+use seaworthy_base::budget::MAX_COMPARED;
 use seaworthy_base::value::near;
 use seaworthy_yaml::Node;
 
@@ -9,9 +10,6 @@ use super::pods::{
 };
 use super::{Graph, products, shares};
 use crate::{Object, Selector, Workload};
-
-/// Upper limit for workloads compared with one selector, to bound the work on hostile input.
-const MAX_COMPARED: usize = 1024;
 
 /// A workload that a selector would match if one label had another value.
 #[derive(Clone, Copy, Debug)]

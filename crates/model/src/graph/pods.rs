@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use seaworthy_base::budget::MAX_COMPARED;
 use seaworthy_yaml::Node;
 
 use super::index::HashIndex;
@@ -20,9 +21,8 @@ pub(super) struct Selectors<'t> {
     all: Vec<(usize, Selector<'t>)>,
 }
 
-/// Upper limits for Services kept and compared per workload, to bound the work on hostile input.
+/// Upper limit for Services kept per workload, to bound the work on hostile input.
 const MAX_COUNT: usize = 32;
-const MAX_COMPARED: usize = 1024;
 
 impl<'s, 't> Graph<'s, 't> {
     /// The Services that send traffic to the pods of a workload: from the selector to the labels.

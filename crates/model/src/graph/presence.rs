@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
+use seaworthy_base::budget::MAX_COMPARED;
 use seaworthy_base::value::{near, placeholder};
 
 use super::index::HashIndex;
@@ -57,9 +58,6 @@ pub enum MissingReason {
     /// The object might be defined elsewhere.
     Unknown,
 }
-
-/// Upper limit for objects compared to find a similar name, to bound the work on hostile input.
-const MAX_COMPARED: usize = 1024;
 
 /// The indexes for missing objects.
 #[derive(Debug)]
