@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use seaworthy_engine::{Check, Embedded, RuleFile};
+use seaworthy_engine::{Check, RuleDefinition, RuleFile};
 
 /// One rule, as `build.rs` writes it.
 struct EmbeddedRule {
@@ -23,9 +23,9 @@ static RULES: &[EmbeddedRule] = include!(concat!(env!("OUT_DIR"), "/rules.rs"));
 ///
 /// # Errors
 /// A rule file has an unknown key or an invalid value. The tests of the rules catch this first.
-pub fn all() -> Result<Vec<Embedded>, String> {
+pub fn all() -> Result<Vec<RuleDefinition>, String> {
     let read = |rule: &EmbeddedRule| {
-        Ok(Embedded {
+        Ok(RuleDefinition {
             id: rule.id.to_owned(),
             group: rule.group.to_owned(),
             file: serde_json::from_str(rule.json).or_else(|error| {

@@ -45,11 +45,11 @@ pub mod platform {
     pub use crate::backup::{
         BackupState, backs_up_etcd, endpoints, is_destination, maker, makes_backups,
     };
-    pub use crate::ceph::{Resource, resources};
-    pub use crate::control_plane::{Unit, configured_versions, control_planes};
+    pub use crate::ceph::{RookResource, resources};
+    pub use crate::control_plane::{MemberRole, configured_versions, control_planes};
     pub use crate::monitoring::{Alerting, configurations};
 }
-use seaworthy_engine::Embedded;
+use seaworthy_engine::RuleDefinition;
 
 /// Returns all built-in rules, sorted by ID.
 ///
@@ -63,7 +63,7 @@ pub fn rules() -> Result<Vec<Rule>, String> {
 ///
 /// # Errors
 /// Fails if the rule is invalid.
-pub fn rule(rule: Embedded) -> Result<Rule, String> {
+pub fn rule(rule: RuleDefinition) -> Result<Rule, String> {
     let check = check_of(&rule.id);
     Rule::new(&rule.id, &rule.group, rule.file, check).map_err(|fault| fault.message)
 }
@@ -72,7 +72,7 @@ pub fn rule(rule: Embedded) -> Result<Rule, String> {
 ///
 /// # Errors
 /// Fails if its `kinds` are invalid.
-pub fn as_written(rule: Embedded) -> Result<Rule, String> {
+pub fn lazy_rule(rule: RuleDefinition) -> Result<Rule, String> {
     let check = check_of(&rule.id);
     let lazy =
         Rule::lazy(&rule.id, &rule.group, rule.file, check).map_err(|fault| fault.message)?;

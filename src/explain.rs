@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use seaworthy_base::value::near::nearest;
-use seaworthy_engine::{CustomRule, Default, Embedded, Example, RuleFile};
+use seaworthy_engine::{Activation, CustomRule, Example, RuleDefinition, RuleFile};
 use seaworthy_report::{rule_url, severity_word};
 use seaworthy_rules::embedded::{self};
 use seaworthy_rules::has_peer_id;
@@ -48,7 +48,7 @@ pub fn page_of(id: &str, group: &str, file: &RuleFile) -> String {
         .is_empty()
         .then(|| embedded::whole(id).ok())
         .flatten();
-    page(&Embedded {
+    page(&RuleDefinition {
         id: id.to_owned(),
         group: group.to_owned(),
         file: whole.unwrap_or_else(|| file.clone()),
@@ -69,7 +69,7 @@ pub fn url(id: &str, file: &RuleFile) -> Option<String> {
 }
 
 /// Loads the matching rules with their pages and examples.
-fn whole(word: &str, own: &[CustomRule]) -> Result<Vec<Embedded>, String> {
+fn whole(word: &str, own: &[CustomRule]) -> Result<Vec<RuleDefinition>, String> {
     let mut rules = embedded::all()?;
     let is_on_disk = |id: &str| own.iter().any(|rule| rule.id == id);
     rules.retain(|rule| !is_on_disk(&rule.id));
@@ -77,7 +77,7 @@ fn whole(word: &str, own: &[CustomRule]) -> Result<Vec<Embedded>, String> {
     let named = named(&rules, word).into_iter().map(|rule| {
         let is_built_in = !is_on_disk(&rule.id);
         let file = is_built_in.then(|| embedded::whole(&rule.id)).transpose()?;
-        Ok(Embedded {
+        Ok(RuleDefinition {
             file: file.unwrap_or_else(|| rule.file.clone()),
             ..rule.clone()
         })
@@ -92,9 +92,10 @@ fn whole(word: &str, own: &[CustomRule]) -> Result<Vec<Embedded>, String> {
     Ok(named)
 }
 
-fn named<'r>(rules: &'r [Embedded], word: &str) -> Vec<&'r Embedded> {
+fn named<'r>(rules: &'r [RuleDefinition], word: &str) -> Vec<&'r RuleDefinition> {
     let id = word.split_once('/').map_or(word, |(id, _)| id);
-    let own = |rule: &&Embedded| rule.id == id || rule.file.combines.iter().any(|part| part == id);
+    let own =
+        |rule: &&RuleDefinition| rule.id == id || rule.file.combines.iter().any(|part| part == id);
     let found: Vec<_> = rules.iter().filter(own).collect();
     if !found.is_empty() {
         return found;
@@ -106,12 +107,12 @@ fn named<'r>(rules: &'r [Embedded], word: &str) -> Vec<&'r Embedded> {
 }
 
 /// The page, Markdown.
-fn page(rule: &Embedded) -> String {
+fn page(rule: &RuleDefinition) -> String {
     let file = &rule.file;
     let mut page = format!("# {}\n\n{}.\n\n", rule.id, file.summary);
     let on = match file.default {
-        Default::On => "enabled by default",
-        Default::OptIn => "opt-in",
+        Activation::On => "enabled by default",
+        Activation::OptIn => "opt-in",
     };
     let since = match &*file.since {
         "" => String::new(),
@@ -140,7 +141,7 @@ fn cases(page: &mut String, file: &RuleFile) {
     page.push_str("## Cases\n\n");
     for (name, case) in &file.cases.0 {
         let severity = severity_word(case.severity.unwrap_or(file.severity));
-        let opt_in = if case.default == Some(Default::OptIn) && file.default == Default::On {
+        let opt_in = if case.default == Some(Activation::OptIn) && file.default == Activation::On {
             ", opt-in"
         } else {
             ""
@@ -176,7 +177,7 @@ fn examples(page: &mut String, title: &str, example: Option<&Example>) {
     let _ = writeln!(page, "## {title}\n\n```yaml\n{}\n```\n", text.trim_end());
 }
 
-fn links(page: &mut String, rule: &Embedded, file: &RuleFile) {
+fn links(page: &mut String, rule: &RuleDefinition, file: &RuleFile) {
     let url = rule_url(&rule.id).filter(|_| embedded::has(&rule.id));
     if url.is_none() && file.links.is_empty() && file.peers.is_empty() {
         return;

@@ -53,7 +53,7 @@ pub(crate) struct ChangedFile {
 }
 
 /// The file, the kind and name of the object, and the rule: what identifies findings while their lines move.
-type Key = (Arc<str>, Option<(String, String)>, Arc<str>);
+type FixKey = (Arc<str>, Option<(String, String)>, Arc<str>);
 
 impl Fixer<'_> {
     /// Fixes the findings of a report. `check` makes the same report for other texts.
@@ -106,7 +106,7 @@ impl Fixer<'_> {
     fn attempt<E>(
         &self,
         report: &Report,
-        blocked: &mut HashMap<Key, String>,
+        blocked: &mut HashMap<FixKey, String>,
         check: &mut dyn FnMut(&Buffers) -> Result<Report, E>,
     ) -> Result<(FixResult, Buffers), E> {
         let mut result = FixResult {
@@ -177,7 +177,12 @@ impl Fixer<'_> {
     }
 
     /// Returns the fixes to leave out of the next attempt, each with the reason.
-    fn harmful(&self, before: &Report, after: &Report, applied: &[Finding]) -> Vec<(Key, String)> {
+    fn harmful(
+        &self,
+        before: &Report,
+        after: &Report,
+        applied: &[Finding],
+    ) -> Vec<(FixKey, String)> {
         let identity = |finding: &Finding| {
             (
                 key(finding),
@@ -257,7 +262,7 @@ impl Round {
     }
 }
 
-fn key(finding: &Finding) -> Key {
+fn key(finding: &Finding) -> FixKey {
     let object = finding
         .object
         .as_ref()

@@ -4,28 +4,28 @@
 use std::process::ExitCode;
 
 use seaworthy::cli::{
-    Request, {self},
+    Invocation, {self},
 };
 use seaworthy::commands;
 
 fn main() -> ExitCode {
     let code = match cli::parse(std::env::args_os()) {
-        Ok(Request::Check(options)) => commands::check(&options),
-        Ok(Request::Survey {
+        Ok(Invocation::Check(options)) => commands::check(&options),
+        Ok(Invocation::Survey {
             options,
             format,
             file,
         }) => commands::survey(&options, format, file.as_deref()),
-        Ok(Request::Explain(rule, page, source)) => commands::explain(&rule, page, &source),
-        Ok(Request::Rules(listing, source)) => commands::rules(listing, &source),
-        Ok(Request::NewRule(id, source)) => commands::new_rule(&id, &source),
-        Ok(Request::Test(paths, source)) => commands::test(&paths, &source),
-        Ok(Request::Import(importing)) => commands::import(&importing),
-        Ok(Request::Render(options)) => commands::render(&options),
-        Ok(Request::Server) => commands::server(),
-        Ok(Request::Charts(options)) => commands::charts(&options),
-        Ok(Request::Init) => commands::init(),
-        Ok(Request::Print(text)) => commands::print(&text),
+        Ok(Invocation::Explain(rule, page, source)) => commands::explain(&rule, page, &source),
+        Ok(Invocation::Rules(listing, source)) => commands::rules(listing, &source),
+        Ok(Invocation::NewRule(id, source)) => commands::new_rule(&id, &source),
+        Ok(Invocation::Test(paths, source)) => commands::test(&paths, &source),
+        Ok(Invocation::Import(importing)) => commands::import(&importing),
+        Ok(Invocation::Render(options)) => commands::render(&options),
+        Ok(Invocation::Server) => commands::server(),
+        Ok(Invocation::Charts(options)) => commands::charts(&options),
+        Ok(Invocation::Init) => commands::init(),
+        Ok(Invocation::Print(text)) => commands::print(&text),
         Err(failure) => Ok(failure.print()),
     };
     ExitCode::from(code.unwrap_or_else(commands::Error::print))

@@ -172,7 +172,7 @@ fn page(rows: &BTreeMap<String, Row>, rules: &[Rule], charts: usize) -> String {
         )
         .unwrap();
     }
-    let is_on = |rule: &&Rule| rule.file.default == seaworthy_engine::Default::On;
+    let is_on = |rule: &&Rule| rule.file.default == seaworthy_engine::Activation::On;
     let quiet = rules
         .iter()
         .filter(is_on)

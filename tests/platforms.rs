@@ -123,7 +123,7 @@ fn the_bad_platform_breaks_every_rule_of_the_groups() {
         .collect();
     let rules = seaworthy_rules::rules().unwrap();
     let wanted = rules.iter().filter(|rule| {
-        let is_on = rule.file.default == seaworthy_engine::Default::On;
+        let is_on = rule.file.default == seaworthy_engine::Activation::On;
         is_on && GROUPS.contains(&&*rule.group)
     });
     let kept: Vec<_> = wanted

@@ -111,7 +111,7 @@ fn found(rules: &[Rule], cases: &[Case], level: &str, minor: u8) -> Vec<BTreeSet
     let linter = Linter::new(
         rules,
         policy.on(Cluster {
-            versions: vec![Version::of_minor(minor)],
+            versions: vec![Version::from_minor(minor)],
             ..Cluster::default()
         }),
     );

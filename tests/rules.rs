@@ -161,7 +161,7 @@ fn as_in_the_catalogue(rules: &[Rule]) -> Result<(), Failed> {
             continue;
         };
         let severity = format!("{:?}", rule.file.severity).to_lowercase();
-        let default = if rule.file.default == seaworthy_engine::Default::On {
+        let default = if rule.file.default == seaworthy_engine::Activation::On {
             "on"
         } else {
             "opt-in"

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use seaworthy::explain::pages_of;
 use seaworthy_base::finding::Severity;
-use seaworthy_engine::{Default, Embedded};
+use seaworthy_engine::{Activation, RuleDefinition};
 use seaworthy_rules::embedded::{self};
 
 /// The handwritten pages by heading, in reading order. Unlisted pages follow them.
@@ -251,8 +251,8 @@ fn pages() -> Pages {
 }
 
 /// The rules of each group, sorted by id.
-fn by_group(rules: &[Embedded]) -> BTreeMap<&str, Vec<&Embedded>> {
-    let mut groups: BTreeMap<&str, Vec<&Embedded>> = BTreeMap::new();
+fn by_group(rules: &[RuleDefinition]) -> BTreeMap<&str, Vec<&RuleDefinition>> {
+    let mut groups: BTreeMap<&str, Vec<&RuleDefinition>> = BTreeMap::new();
     for rule in rules {
         groups.entry(&rule.group).or_default().push(rule);
     }
@@ -260,7 +260,7 @@ fn by_group(rules: &[Embedded]) -> BTreeMap<&str, Vec<&Embedded>> {
 }
 
 /// The table of contents, from which mdBook knows the pages.
-fn summary(rules: &[Embedded]) -> String {
+fn summary(rules: &[RuleDefinition]) -> String {
     let mut text = "# Summary\n".to_owned();
     for (heading, pages) in CHAPTERS {
         let _ = writeln!(text, "\n# {heading}\n");
@@ -314,7 +314,7 @@ fn other_pages() -> Vec<(String, String)> {
     others
 }
 
-fn all_rules(rules: &[Embedded]) -> String {
+fn all_rules(rules: &[RuleDefinition]) -> String {
     let mut text = "# Rules\n\nPass a rule or group to `--select` to run it.\n".to_owned();
     for (group, rules) in by_group(rules) {
         let _ = write!(text, "\n## {group}\n\n{}", table(&rules, "../rules"));
@@ -322,14 +322,14 @@ fn all_rules(rules: &[Embedded]) -> String {
     text
 }
 
-fn group_page(group: &str, rules: &[&Embedded]) -> String {
+fn group_page(group: &str, rules: &[&RuleDefinition]) -> String {
     format!(
         "# {group}\n\n`seaworthy check --select {group}` runs all of these rules.\n\n{}",
         table(rules, "../rules")
     )
 }
 
-fn table(rules: &[&Embedded], folder: &str) -> String {
+fn table(rules: &[&RuleDefinition], folder: &str) -> String {
     let mut text = "| rule | severity | what is wrong |\n|---|---|---|\n".to_owned();
     for rule in rules {
         let severity = severity(rule);
@@ -348,21 +348,21 @@ fn cell(text: &str) -> String {
 }
 
 /// Returns a rule's highest severity and whether it is enabled by default.
-fn severity(rule: &Embedded) -> String {
+fn severity(rule: &RuleDefinition) -> String {
     let severity = match rule.file.severity {
         Severity::Error => "error",
         Severity::Warning => "warning",
         Severity::Info => "info",
     };
     match rule.file.default {
-        Default::On => severity.to_owned(),
-        Default::OptIn => format!("{severity}, opt-in"),
+        Activation::On => severity.to_owned(),
+        Activation::OptIn => format!("{severity}, opt-in"),
     }
 }
 
 /// Maps another linter's checks to rules.
-fn migration(peer: &str, name: &str, rules: &[Embedded]) -> String {
-    let mut checks: BTreeMap<&str, Vec<&Embedded>> = BTreeMap::new();
+fn migration(peer: &str, name: &str, rules: &[RuleDefinition]) -> String {
+    let mut checks: BTreeMap<&str, Vec<&RuleDefinition>> = BTreeMap::new();
     for rule in rules {
         for id in rule.file.peers.get(peer).into_iter().flatten() {
             checks.entry(id).or_default().push(rule);

@@ -2,8 +2,8 @@
 
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::SetContext;
-use seaworthy_model::graph::{Graph, shares};
-use seaworthy_model::{Object, ObjectSet, WorkloadRole, every, host_of};
+use seaworthy_model::graph::{Graph, may_share_namespace};
+use seaworthy_model::{Object, ObjectSet, WorkloadRole, host_of, select_all};
 
 /// Fields that refer to the Secret with a repository's password.
 const REFERENCES: &[((&str, &str), &str)] = &[
@@ -40,10 +40,10 @@ pub(crate) fn check(context: &SetContext) {
         let own = REFERENCES
             .iter()
             .filter(|((group, kind), _)| object.is(group, kind));
-        for node in own.flat_map(|(_, pointer)| every(object.root, pointer)) {
+        for node in own.flat_map(|(_, pointer)| select_all(object.root, pointer)) {
             let name = node.text();
             let namespace = object.namespace.as_deref();
-            if placeholder::is_unknown(&name)
+            if placeholder::is_placeholder(&name)
                 || !seen.insert((namespace, name.clone().into_owned()))
             {
                 continue;
@@ -79,7 +79,7 @@ fn maker(
     let external = |object: &Object| {
         let target = object.root.text_at("/spec/target/name");
         target.as_deref().unwrap_or(&object.name) == name
-            && shares(object.namespace.as_deref(), namespace)
+            && may_share_namespace(object.namespace.as_deref(), namespace)
     };
     let by_name = graph.named(("external-secrets.io", "ExternalSecret"), namespace, name);
     let (index, object) = by_name.into_iter().find(|(_, object)| external(object))?;
@@ -110,7 +110,7 @@ fn has_sealing_key(set: &ObjectSet) -> bool {
 /// Whether an external-secrets generator creates the value:
 /// <https://external-secrets.io/latest/api/generator/password/>.
 fn is_generated(object: &Object) -> bool {
-    let sources = every(object.root, "/spec/dataFrom/*/sourceRef/generatorRef/kind");
+    let sources = select_all(object.root, "/spec/dataFrom/*/sourceRef/generatorRef/kind");
     sources
         .iter()
         .any(|kind| matches!(&*kind.text(), "Password" | "UUID" | "ClusterGenerator"))

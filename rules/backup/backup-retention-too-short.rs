@@ -3,7 +3,7 @@
 use seaworthy_base::finding::Severity;
 use seaworthy_base::value::{cron, duration};
 use seaworthy_engine::ObjectContext;
-use seaworthy_model::every;
+use seaworthy_model::select_all;
 use seaworthy_yaml::Node;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
@@ -22,7 +22,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
             evaluate(context, expires, length(expires), gap(schedule));
         }
         ("kops.k8s.io", "Cluster") => {
-            for manager in every(root, "/spec/etcdClusters/*/manager") {
+            for manager in select_all(root, "/spec/etcdClusters/*/manager") {
                 let (Some(interval), Some(days)) = (
                     manager.get("backupInterval"),
                     manager.get("backupRetentionDays"),

@@ -1,13 +1,13 @@
 //! Snapshots in the volume's own storage that are the only backup.
 
 use rustc_hash::FxHashSet;
-use seaworthy_engine::{Anchor, Diagnostic, SetContext};
-use seaworthy_model::{Object, ObjectSet, VolumeTrait, makes};
+use seaworthy_engine::{Anchor, SetContext, ViolationBuilder};
+use seaworthy_model::{Object, ObjectSet, VolumeTrait, provisioner_has};
 use seaworthy_yaml::Node;
 
 use super::jobs::makes_backups;
 use super::velero::{
-    Schedule, Servers, {self},
+    Schedule, VeleroServers, {self},
 };
 
 pub(crate) fn check(context: &SetContext) {
@@ -37,13 +37,13 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// A snapshot class of the set whose snapshots stay in the pool.
-struct Class<'s, 't> {
+struct LocalSnapshotClass<'s, 't> {
     object: &'s Object<'t>,
     index: usize,
     driver: Node<'t>,
 }
 
-fn classes<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Class<'s, 't>> {
+fn classes<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<LocalSnapshotClass<'s, 't>> {
     let classes = set.of_kind("snapshot.storage.k8s.io", "VolumeSnapshotClass");
     let mirrored = || {
         set.objects.iter().any(|object| {
@@ -54,11 +54,13 @@ fn classes<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Class<'s, 't>> {
         let driver = object.root.get("driver")?;
         let text = driver.text();
         let leaves = text.ends_with(".csi.ceph.com") && mirrored();
-        (makes(&text, VolumeTrait::SnapshotsInPool) && !leaves).then_some(Class {
-            object,
-            index,
-            driver,
-        })
+        (provisioner_has(&text, VolumeTrait::SnapshotsInPool) && !leaves).then_some(
+            LocalSnapshotClass {
+                object,
+                index,
+                driver,
+            },
+        )
     });
     in_pool.collect()
 }
@@ -77,7 +79,7 @@ struct DataMovers<'t> {
 
 impl<'t> DataMovers<'t> {
     fn of(set: &ObjectSet<'t>) -> Self {
-        let servers = Servers::of(set);
+        let servers = VeleroServers::of(set);
         let is_on = |schedule: &Schedule, switch, flag| {
             schedule
                 .switch(switch)
@@ -143,9 +145,9 @@ const MESSAGE: &str = "stores its only snapshots in the same storage as the volu
 fn scheduled<'c, 't>(
     context: &'c SetContext<'_, 't>,
     index: usize,
-    classes: &[Class<'_, 't>],
+    classes: &[LocalSnapshotClass<'_, 't>],
     movers: &DataMovers,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let object = &context.objects[index];
     let name = object.root.at("/spec/snapshotTemplate/snapshotClassName");
     let class = classes.iter().find(|class| match name {
@@ -175,7 +177,7 @@ fn check_longhorn<'c>(
     context: &'c SetContext,
     index: usize,
     movers: &DataMovers,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let object = &context.objects[index];
     let is_snapshot =
         task(object).is_some_and(|task| matches!(&*task, "snapshot" | "snapshot-force-create"));
@@ -196,7 +198,7 @@ fn check_longhorn<'c>(
 fn check_velero<'t>(
     context: &SetContext<'_, 't>,
     schedule: &Schedule<'t>,
-    classes: &[Class<'_, 't>],
+    classes: &[LocalSnapshotClass<'_, 't>],
     movers: &DataMovers<'t>,
 ) -> Option<()> {
     const LABEL: &str = "/metadata/labels/velero.io~1csi-volumesnapshot-class";
@@ -223,8 +225,8 @@ fn violation<'c>(
     index: usize,
     case: &str,
     mark: Anchor,
-    class: &Class,
-) -> Diagnostic<'c> {
+    class: &LocalSnapshotClass,
+) -> ViolationBuilder<'c> {
     let label = format!("`{}` stores snapshots locally", class.driver.text());
     let message = format!("{} {MESSAGE}", context.objects[index]);
     context

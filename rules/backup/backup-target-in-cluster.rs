@@ -5,8 +5,8 @@ use seaworthy_engine::{SetContext, label_at_name};
 use seaworthy_model::graph::OBJECT_STORE_HOST;
 use seaworthy_model::{Workload, host_of};
 
-use super::endpoints::{Endpoint, HostTarget, InClusterHosts, endpoints};
-use super::etcd::{Definition, definitions};
+use super::endpoints::{Endpoint, EndpointHosts, EndpointTarget, endpoints};
+use super::etcd::{ClusterDefinition, definitions};
 
 pub(crate) fn check(context: &SetContext) {
     for definition in definitions(context) {
@@ -16,7 +16,7 @@ pub(crate) fn check(context: &SetContext) {
     if endpoints.is_empty() {
         return;
     }
-    let inside = InClusterHosts::of(context.graph());
+    let inside = EndpointHosts::of(context.graph());
     for endpoint in endpoints {
         let namespace = context.objects[endpoint.object].namespace.as_deref();
         if let Some(reached) = inside.reached(&endpoint.host, namespace) {
@@ -25,7 +25,11 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn evaluate<'t>(context: &SetContext<'_, 't>, endpoint: &Endpoint<'t>, reached: HostTarget<'t>) {
+fn evaluate<'t>(
+    context: &SetContext<'_, 't>,
+    endpoint: &Endpoint<'t>,
+    reached: EndpointTarget<'t>,
+) {
     let host = &endpoint.host;
     let violation = |case: &str, message| {
         context
@@ -38,7 +42,7 @@ fn evaluate<'t>(context: &SetContext<'_, 't>, endpoint: &Endpoint<'t>, reached: 
     };
     let label = |index: usize, text: String| vec![label_at_name(context, index, text)];
     match reached {
-        HostTarget::Store(store) => {
+        EndpointTarget::Store(store) => {
             let (case, what) = match context.workload(store).is_some_and(is_ephemeral) {
                 true => ("ephemeral", ", on ephemeral storage"),
                 false => ("store", ""),
@@ -46,18 +50,18 @@ fn evaluate<'t>(context: &SetContext<'_, 't>, endpoint: &Endpoint<'t>, reached: 
             let message = format!("backup target `{host}` is in the same cluster{what}");
             violation(case, message).labels(label(store, format!("served by {}", name_of(store))))
         }
-        HostTarget::Service(service) => violation(
+        EndpointTarget::Service(service) => violation(
             "store",
             format!("backup target `{host}` is a Service in the same cluster"),
         )
         .labels(label(service, "Service defined here".to_owned())),
-        HostTarget::Name => violation(
+        EndpointTarget::Name => violation(
             "name",
             format!("backup target `{host}` is a cluster-internal name"),
         )
         .severity(Severity::Warning)
         .likely(),
-        HostTarget::Gateway(store, node) => violation(
+        EndpointTarget::Gateway(store, node) => violation(
             "gateway",
             format!(
                 "restoring from `{host}` needs the in-cluster {}",
@@ -92,7 +96,7 @@ fn is_ephemeral(workload: Workload) -> bool {
 }
 
 /// The configuration of the nodes is rarely next to the manifests, so the store is looked up in the whole project.
-fn check_etcd<'t>(context: &SetContext<'_, 't>, definition: &Definition<'t>) -> Option<()> {
+fn check_etcd<'t>(context: &SetContext<'_, 't>, definition: &ClusterDefinition<'t>) -> Option<()> {
     let node = definition.first(&[
         "/etcd-s3-endpoint",
         "/services/etcd/backup_config/s3backupconfig/endpoint",

@@ -13,9 +13,11 @@ pub(crate) fn check(context: &SetContext) {
     let read = Restores::of(context);
     for (index, object) in context.indexed() {
         let found = match (object.group(), &*object.kind) {
-            ("k8up.io", "Schedule") if !context.graph().is_patched_at(index) => of_k8up(object),
-            ("volsync.backube", "ReplicationSource") => of_volsync(&read, object),
-            ("postgresql.cnpg.io", "ScheduledBackup") => of_cnpg(&read, object),
+            ("k8up.io", "Schedule") if !context.graph().is_patched_at(index) => {
+                unverified_k8up(object)
+            }
+            ("volsync.backube", "ReplicationSource") => unverified_volsync(&read, object),
+            ("postgresql.cnpg.io", "ScheduledBackup") => unverified_cnpg(&read, object),
             _ => None,
         };
         if let Some((case, mark, message)) = found {
@@ -29,7 +31,7 @@ pub(crate) fn check(context: &SetContext) {
 type Unverified<'t> = (&'static str, Anchor<'static, 't>, String);
 
 /// <https://docs.k8up.io/k8up/references/object-specifications.html>.
-fn of_k8up<'t>(object: &Object<'t>) -> Option<Unverified<'t>> {
+fn unverified_k8up<'t>(object: &Object<'t>) -> Option<Unverified<'t>> {
     let spec = object.root.get("spec")?;
     spec.get("backup")?;
     let mark = Anchor::missing(spec, "check");
@@ -66,7 +68,7 @@ impl<'t> Restores<'t> {
 
 /// A destination with the same repository restores the backup:
 /// <https://volsync.readthedocs.io/en/stable/usage/restic/index.html>.
-fn of_volsync<'t>(read: &Restores<'t>, object: &Object<'t>) -> Option<Unverified<'t>> {
+fn unverified_volsync<'t>(read: &Restores<'t>, object: &Object<'t>) -> Option<Unverified<'t>> {
     let repository = object.root.at("/spec/restic/repository")?;
     let name = repository.text();
     let message = format!("backups in `{name}` are never restored");
@@ -78,7 +80,7 @@ fn of_volsync<'t>(read: &Restores<'t>, object: &Object<'t>) -> Option<Unverified
 
 /// Bootstrapping a cluster from a backup proves that it is readable:
 /// <https://cloudnative-pg.io/documentation/current/recovery/>.
-fn of_cnpg<'t>(read: &Restores<'t>, object: &Object<'t>) -> Option<Unverified<'t>> {
+fn unverified_cnpg<'t>(read: &Restores<'t>, object: &Object<'t>) -> Option<Unverified<'t>> {
     let cluster = object.root.at("/spec/cluster/name")?;
     let message = format!(
         "no cluster is restored from a backup of `{}`",

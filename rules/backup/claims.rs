@@ -3,13 +3,13 @@
 use std::borrow::Cow;
 
 use rustc_hash::FxHashMap;
-use seaworthy_model::graph::{Graph, shares};
+use seaworthy_model::graph::{Graph, may_share_namespace};
 use seaworthy_model::{ObjectSet, VolumeTrait, WorkloadRole, source_of};
 use seaworthy_yaml::Node;
 
 /// A PersistentVolumeClaim or a StatefulSet's claim template.
 #[derive(Debug)]
-pub(super) struct Claim<'t> {
+pub(super) struct DataClaim<'t> {
     /// The index of its object in the set.
     pub(super) object: usize,
     /// The node of its name.
@@ -72,7 +72,7 @@ const DECLARATION: &str = "seaworthy/backup";
 const K8UP: &str = "k8up.io/backup";
 
 /// Returns the claims that need a backup.
-pub(super) fn claims<'t>(graph: Graph<'_, 't>) -> Vec<Claim<'t>> {
+pub(super) fn claims<'t>(graph: Graph<'_, 't>) -> Vec<DataClaim<'t>> {
     let set = graph.set;
     let users = users(set);
     let mut found = Vec::new();
@@ -81,12 +81,12 @@ pub(super) fn claims<'t>(graph: Graph<'_, 't>) -> Vec<Claim<'t>> {
             let node = object.root.at("/metadata/name");
             let mounting = users.get(&*object.name).into_iter().flatten();
             let mounting = mounting.filter(|&&user| {
-                shares(
+                may_share_namespace(
                     set.objects[user].namespace.as_deref(),
                     object.namespace.as_deref(),
                 )
             });
-            found.extend(node.map(|node| Claim {
+            found.extend(node.map(|node| DataClaim {
                 object: index,
                 node,
                 name: object.name.clone(),
@@ -98,7 +98,7 @@ pub(super) fn claims<'t>(graph: Graph<'_, 't>) -> Vec<Claim<'t>> {
             let templates = spec.flat_map(|spec| spec.items_at("volumeClaimTemplates"));
             let named =
                 templates.filter_map(|template| Some((template, template.at("/metadata/name")?)));
-            found.extend(named.map(|(root, node)| Claim {
+            found.extend(named.map(|(root, node)| DataClaim {
                 object: index,
                 node,
                 name: format!("{}-{}", node.text(), object.name).into(),
@@ -136,12 +136,12 @@ fn users(set: &ObjectSet) -> FxHashMap<String, Vec<usize>> {
     found
 }
 
-fn is_disposable(claim: &Claim) -> bool {
+fn is_disposable(claim: &DataClaim) -> bool {
     let mut words = claim.name.split(['-', '_', '.']);
     words.any(|word| DISPOSABLE.contains(&word))
 }
 
-fn is_declared(set: &ObjectSet, claim: &Claim) -> bool {
+fn is_declared(set: &ObjectSet, claim: &DataClaim) -> bool {
     let own = claim.root.at("/metadata/annotations");
     // Teams have their own markers, such as `backup-exempt: "true"` or `backup: "false"`.
     let mut markers = claim
@@ -175,7 +175,7 @@ fn is_declared(set: &ObjectSet, claim: &Claim) -> bool {
 }
 
 /// Whether the claim is bound to an external file share, whose backups are not visible here.
-fn is_share(graph: Graph, claim: &Claim) -> bool {
+fn is_share(graph: Graph, claim: &DataClaim) -> bool {
     let name = claim.root.text_at("/spec/volumeName");
     let volume = name.and_then(|name| graph.cluster_wide(("", "PersistentVolume"), &name));
     let is_remote = |(_, volume)| source_of(volume, VolumeTrait::NetworkFileSystem).is_some();
@@ -188,7 +188,7 @@ fn is_share(graph: Graph, claim: &Claim) -> bool {
     volume.is_some_and(is_remote) || is_static && volumes.peek().is_some() && volumes.all(is_remote)
 }
 
-fn is_rebuilt(graph: Graph, claim: &Claim) -> bool {
+fn is_rebuilt(graph: Graph, claim: &DataClaim) -> bool {
     let roles = graph.roles();
     claim.users.iter().any(|&user| {
         let first = roles.partition_point(|(index, _)| *index < user);

@@ -3,11 +3,11 @@
 use std::borrow::Cow;
 
 use rustc_hash::FxHashMap;
-use seaworthy_model::graph::{Graph, shares};
-use seaworthy_model::{Object, Selector, every};
+use seaworthy_model::graph::{Graph, may_share_namespace};
+use seaworthy_model::{Object, Selector, select_all};
 use seaworthy_yaml::{Kind, Node};
 
-use super::claims::Claim;
+use super::claims::DataClaim;
 use super::jobs::{is_release_with_backups, makes_backups};
 use super::table;
 use super::velero::{
@@ -16,7 +16,7 @@ use super::velero::{
 
 /// All backups in a set.
 #[derive(Debug)]
-pub(super) struct Coverage<'s, 't> {
+pub(super) struct BackupCoverage<'s, 't> {
     graph: Graph<'s, 't>,
     /// The schedules of Velero.
     pub(super) velero: Vec<Schedule<'t>>,
@@ -36,7 +36,7 @@ const MAX_SELECTORS: usize = 256;
 /// Maximum number of backups to compare per name.
 const MAX_NAMED: usize = 64;
 
-impl<'s, 't> Coverage<'s, 't> {
+impl<'s, 't> BackupCoverage<'s, 't> {
     /// The backups of a set.
     pub(super) fn of(graph: Graph<'s, 't>) -> Self {
         let mut found = Self {
@@ -110,7 +110,7 @@ impl<'s, 't> Coverage<'s, 't> {
 
     /// Kyverno can generate a backup for each claim: <https://kyverno.io/docs/policy-types/cluster-policy/generate/>.
     fn read_kyverno(&mut self, index: usize, object: &'s Object<'t>) {
-        let rules = every(object.root, "/spec/rules/*").into_iter();
+        let rules = select_all(object.root, "/spec/rules/*").into_iter();
         for rule in rules.filter(|rule| generates_backups(*rule)) {
             let resources = [
                 "/match/any/*/resources",
@@ -119,7 +119,7 @@ impl<'s, 't> Coverage<'s, 't> {
             ];
             let resources = resources
                 .iter()
-                .flat_map(|pointer| every(rule, pointer))
+                .flat_map(|pointer| select_all(rule, pointer))
                 .filter(|resources| {
                     let mut kinds = texts(*resources, "kinds").into_iter();
                     kinds.any(|kind| kind.ends_with("PersistentVolumeClaim"))
@@ -128,7 +128,7 @@ impl<'s, 't> Coverage<'s, 't> {
                 self.choose(
                     index,
                     match resources.get("selector") {
-                        Some(selector) => Selector::of_kyverno(selector),
+                        Some(selector) => Selector::from_kyverno(selector),
                         None => Some(Selector::default()),
                     },
                 );
@@ -193,18 +193,18 @@ impl<'s, 't> Coverage<'s, 't> {
     }
 
     /// Returns a backup that covers the claim.
-    pub(super) fn of_claim(&self, claim: &Claim<'t>) -> Option<usize> {
+    pub(super) fn backup_of_claim(&self, claim: &DataClaim<'t>) -> Option<usize> {
         let object = &self.graph.set.objects[claim.object];
         let namespace = object.namespace.as_deref();
         self.by_velero(claim, namespace)
             .or_else(|| self.by_name(claim, namespace))
-            .or_else(|| self.of_namespace(namespace))
+            .or_else(|| self.backup_of_namespace(namespace))
             .or_else(|| self.by_label(claim, namespace))
             .or_else(|| self.longhorn.filter(|_| may_be_longhorn(self.graph, claim)))
             .or_else(|| is_restored(claim).then_some(claim.object))
     }
 
-    fn by_velero(&self, claim: &Claim<'t>, namespace: Option<&str>) -> Option<usize> {
+    fn by_velero(&self, claim: &DataClaim<'t>, namespace: Option<&str>) -> Option<usize> {
         let users = claim
             .users
             .iter()
@@ -223,7 +223,7 @@ impl<'s, 't> Coverage<'s, 't> {
     }
 
     /// Returns a backup that covers every claim in the namespace.
-    pub(super) fn of_namespace(&self, namespace: Option<&str>) -> Option<usize> {
+    pub(super) fn backup_of_namespace(&self, namespace: Option<&str>) -> Option<usize> {
         let own = namespace.map(|name| Some(Cow::Borrowed(name)));
         let named = match own {
             Some(own) => self.namespaces.get(&own),
@@ -233,17 +233,17 @@ impl<'s, 't> Coverage<'s, 't> {
     }
 
     /// Returns a backup that names the claim, a claim from its template (`data-web-0`), or its workload.
-    fn by_name(&self, claim: &Claim<'t>, namespace: Option<&str>) -> Option<usize> {
+    fn by_name(&self, claim: &DataClaim<'t>, namespace: Option<&str>) -> Option<usize> {
         let first = format!("{}-0", claim.name);
         let users = claim
             .users
             .iter()
             .map(|&user| &*self.graph.set.objects[user].name);
-        self.of_names([&*claim.name, &first].into_iter().chain(users), namespace)
+        self.backup_of_names([&*claim.name, &first].into_iter().chain(users), namespace)
     }
 
     /// Returns a backup that refers to one of these names.
-    pub(super) fn of_names<'n>(
+    pub(super) fn backup_of_names<'n>(
         &self,
         mut names: impl Iterator<Item = &'n str>,
         namespace: Option<&str>,
@@ -252,17 +252,17 @@ impl<'s, 't> Coverage<'s, 't> {
             let backups = self.named.get(name)?.iter().take(MAX_NAMED);
             backups.copied().find(|&backup| {
                 let own = self.graph.set.objects[backup].namespace.as_deref();
-                shares(own, namespace)
+                may_share_namespace(own, namespace)
             })
         })
     }
 
-    fn by_label(&self, claim: &Claim<'t>, namespace: Option<&str>) -> Option<usize> {
+    fn by_label(&self, claim: &DataClaim<'t>, namespace: Option<&str>) -> Option<usize> {
         let labels = claim.root.at("/metadata/labels");
         let mut selectors = self.selectors.iter();
         let found = selectors.find(|(index, selector)| {
             let own = self.graph.set.objects[*index].namespace.as_deref();
-            shares(own, namespace)
+            may_share_namespace(own, namespace)
                 && selector.matches(|key| labels.and_then(|labels| labels.get(key)).map(Node::text))
         });
         found.map(|(index, _)| *index)
@@ -289,7 +289,7 @@ fn generates_backups(rule: Node) -> bool {
     let text = |name| made.get(name).map(Node::text).unwrap_or_default();
     let containers = "/data/spec/jobTemplate/spec/template/spec/containers/*";
     is_about_backups(&text("apiVersion"), &text("kind"))
-        || every(made, containers)
+        || select_all(made, containers)
             .into_iter()
             .any(|container| table::dump_program(container).is_some())
 }
@@ -330,7 +330,7 @@ fn names_claim(key: &str) -> bool {
 }
 
 /// Whether the claim's class is Longhorn or unset.
-fn may_be_longhorn(graph: Graph, claim: &Claim) -> bool {
+fn may_be_longhorn(graph: Graph, claim: &DataClaim) -> bool {
     let Some(class) = claim.root.text_at("/spec/storageClassName") else {
         return true;
     };
@@ -342,7 +342,7 @@ fn may_be_longhorn(graph: Graph, claim: &Claim) -> bool {
 }
 
 /// Whether the claim is restored from a backup, which implies ongoing backups.
-fn is_restored(claim: &Claim) -> bool {
+fn is_restored(claim: &DataClaim) -> bool {
     let source = ["/spec/dataSourceRef/kind", "/spec/dataSource/kind"];
     let kind = source
         .iter()

@@ -2,14 +2,14 @@
 
 use rustc_hash::FxHashMap;
 use seaworthy_base::finding::{Confidence, Severity};
-use seaworthy_engine::{Anchor, Diagnostic, SetContext, label_at_name};
-use seaworthy_model::graph::shares;
-use seaworthy_model::{Object, ObjectSet, every};
+use seaworthy_engine::{Anchor, SetContext, ViolationBuilder, label_at_name};
+use seaworthy_model::graph::may_share_namespace;
+use seaworthy_model::{Object, ObjectSet, select_all};
 use seaworthy_yaml::Node;
 
-use super::coverage::Coverage;
+use super::coverage::BackupCoverage;
 use super::table::{
-    Database, {self},
+    DatabaseKind, {self},
 };
 
 pub(crate) fn check(context: &SetContext) {
@@ -23,7 +23,7 @@ pub(crate) fn check(context: &SetContext) {
         return;
     }
     let makers = BackupIndex::of(context);
-    let coverage = Coverage::of(context.graph());
+    let coverage = BackupCoverage::of(context.graph());
     // Longhorn backs up every volume that is in no other group.
     let mut jobs = context
         .graph()
@@ -41,8 +41,8 @@ pub(crate) fn check(context: &SetContext) {
         };
         let namespace = object.namespace.as_deref();
         let other = coverage
-            .of_names(std::iter::once(&*object.name), namespace)
-            .or_else(|| coverage.of_namespace(namespace))
+            .backup_of_names(std::iter::once(&*object.name), namespace)
+            .or_else(|| coverage.backup_of_namespace(namespace))
             .or(longhorn.map(|(job, _)| job).filter(|_| {
                 // Longhorn's chart makes it the default class (`persistence.defaultClass`).
                 object
@@ -65,7 +65,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Whether the database is a replica or declares an external backup.
-fn is_exempt(object: &Object, database: &Database) -> bool {
+fn is_exempt(object: &Object, database: &DatabaseKind) -> bool {
     let replica = Some(database.replica).filter(|pointer| !pointer.is_empty());
     let replica = replica.and_then(|pointer| object.root.at(pointer));
     replica.is_some_and(|node| node.as_bool() != Some(false))
@@ -105,19 +105,19 @@ impl<'s, 't> BackupIndex<'s, 't> {
     }
 
     /// Whether the database has a backup object.
-    fn has(&self, object: &Object, database: &Database) -> bool {
+    fn has(&self, object: &Object, database: &DatabaseKind) -> bool {
         database.made_by.iter().any(|((_, kind), _)| {
             let makers = self.0.get(&(*kind, object.name.clone().into_owned()));
             let mut makers = makers.into_iter().flatten().take(MAX_ITEMS);
             makers.any(|&maker| {
                 let own = self.1.objects[maker].namespace.as_deref();
-                shares(own, object.namespace.as_deref())
+                may_share_namespace(own, object.namespace.as_deref())
             })
         })
     }
 
     /// Returns an object of this kind that backs up another database.
-    fn witness(&self, database: &Database) -> Option<usize> {
+    fn witness(&self, database: &DatabaseKind) -> Option<usize> {
         let kinds = || database.made_by.iter().map(|((_, kind), _)| *kind);
         let makers = self
             .0
@@ -130,16 +130,16 @@ impl<'s, 't> BackupIndex<'s, 't> {
 fn evaluate<'c>(
     context: &'c SetContext,
     index: usize,
-    database: &Database,
+    database: &DatabaseKind,
     makers: &BackupIndex,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let object = &context.objects[index];
     let name = &object.name;
     let spec = object.root.get("spec")?;
     let is_there = |pointers: &[&str]| {
         let mut found = pointers
             .iter()
-            .flat_map(|pointer| every(object.root, pointer));
+            .flat_map(|pointer| select_all(object.root, pointer));
         found.find(|node| node.as_bool() != Some(false) && !is_off(*node))
     };
     let switch = Some(database.enabled).filter(|pointer| !pointer.is_empty());

@@ -6,8 +6,8 @@ use rustc_hash::FxHashMap;
 use seaworthy_base::value::placeholder;
 use seaworthy_model::graph::{Claim, Graph};
 use seaworthy_model::{
-    Object, ObjectSet, Release, VolumeTrait, Workload, WorkloadRole, every, host_of, makes,
-    service_of_host, source_of,
+    ChartRelease, Object, ObjectSet, VolumeTrait, Workload, WorkloadRole, host_of, provisioner_has,
+    select_all, service_of_host, source_of,
 };
 use seaworthy_yaml::{Node, base64};
 
@@ -47,11 +47,11 @@ pub fn endpoints<'t>(set: &ObjectSet<'t>) -> Vec<Endpoint<'t>> {
             let nodes = product
                 .endpoints
                 .iter()
-                .flat_map(|pointer| every(one.root, pointer));
+                .flat_map(|pointer| select_all(one.root, pointer));
             nodes.for_each(|node| add(node, &node.text()));
         } else if one.is("", "Secret") {
             in_secret(one, &mut add);
-        } else if let Some(release) = Release::of(one) {
+        } else if let Some(release) = ChartRelease::of(one) {
             let targets = release.backup_targets().into_iter();
             targets.for_each(|node| add(node, &node.text()));
         }
@@ -102,7 +102,7 @@ const CLOUD_SCHEMES: &[&str] = &["s3", "gs", "gcs", "azblob", "az", "b2", "swift
 /// Returns the host of a URL, restic's `s3:https://host/bucket` or `host:port`; `None` if it is missing or unknown.
 fn host(text: &str) -> Option<String> {
     let text = text.trim();
-    if placeholder::is_unknown(text) || text.contains("$(") {
+    if placeholder::is_placeholder(text) || text.contains("$(") {
         return None;
     }
     let text = ["s3:", "rest:", "sftp:"]
@@ -118,7 +118,7 @@ fn host(text: &str) -> Option<String> {
 }
 
 /// Maps hosts to objects in the set.
-pub(super) struct InClusterHosts<'s, 't> {
+pub(super) struct EndpointHosts<'s, 't> {
     graph: Graph<'s, 't>,
     /// The in-cluster stores, by host.
     stores: FxHashMap<Cow<'t, str>, usize>,
@@ -126,7 +126,7 @@ pub(super) struct InClusterHosts<'s, 't> {
 
 /// The target that a host resolves to.
 #[derive(Debug)]
-pub(super) enum HostTarget<'t> {
+pub(super) enum EndpointTarget<'t> {
     /// A workload, or a custom resource that creates one.
     Store(usize),
     /// A Service of the set, whose pods are not in it.
@@ -137,7 +137,7 @@ pub(super) enum HostTarget<'t> {
     Gateway(usize, Node<'t>),
 }
 
-impl<'s, 't> InClusterHosts<'s, 't> {
+impl<'s, 't> EndpointHosts<'s, 't> {
     /// The object stores of a set.
     pub(super) fn of(graph: Graph<'s, 't>) -> Self {
         let mut stores = FxHashMap::default();
@@ -156,19 +156,23 @@ impl<'s, 't> InClusterHosts<'s, 't> {
     }
 
     /// Resolves a host as seen from a namespace.
-    pub(super) fn reached(&self, host: &str, namespace: Option<&str>) -> Option<HostTarget<'t>> {
+    pub(super) fn reached(
+        &self,
+        host: &str,
+        namespace: Option<&str>,
+    ) -> Option<EndpointTarget<'t>> {
         if let Some(&store) = self.stores.get(host) {
             return Some(self.store(store));
         }
         let (name, of, is_named) = service_of_host(host, namespace)?;
         match self.graph.named(("", "Service"), of, name).next() {
             Some((index, service)) => self.service(index, service),
-            None => is_named.then_some(HostTarget::Name),
+            None => is_named.then_some(EndpointTarget::Name),
         }
     }
 
     /// A Service without a selector or of type `ExternalName` can point anywhere.
-    fn service(&self, index: usize, service: &Object<'t>) -> Option<HostTarget<'t>> {
+    fn service(&self, index: usize, service: &Object<'t>) -> Option<EndpointTarget<'t>> {
         if service.root.has_text("/spec/type", "ExternalName") {
             return None;
         }
@@ -178,15 +182,15 @@ impl<'s, 't> InClusterHosts<'s, 't> {
             .filter(|selector| !selector.is_empty())?;
         Some(match self.graph.workloads_of(index).next() {
             Some(edge) => self.store(edge.to.object),
-            None => HostTarget::Service(index),
+            None => EndpointTarget::Service(index),
         })
     }
 
-    fn store(&self, index: usize) -> HostTarget<'t> {
+    fn store(&self, index: usize) -> EndpointTarget<'t> {
         let workload = self.graph.workload(index);
         match workload.and_then(|workload| self.outside(workload)) {
-            Some(node) => HostTarget::Gateway(index, node),
-            None => HostTarget::Store(index),
+            Some(node) => EndpointTarget::Gateway(index, node),
+            None => EndpointTarget::Store(index),
         }
     }
 
@@ -212,7 +216,9 @@ impl<'s, 't> InClusterHosts<'s, 't> {
     fn claimed_outside(&self, claim: Claim<'t>) -> Option<Node<'t>> {
         let class = self.graph.storage_class(claim);
         let provisioner = class.and_then(|class| class.provisioner);
-        if provisioner.is_some_and(|provisioner| makes(&provisioner, VolumeTrait::OffCluster)) {
+        if provisioner
+            .is_some_and(|provisioner| provisioner_has(&provisioner, VolumeTrait::OffCluster))
+        {
             return claim.spec.get("storageClassName");
         }
         let name = claim.spec.get("volumeName")?;

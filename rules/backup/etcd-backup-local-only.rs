@@ -4,7 +4,7 @@ use seaworthy_engine::{Anchor, SetContext};
 use seaworthy_model::Workload;
 use seaworthy_yaml::Node;
 
-use super::etcd::{Definition, Form, backs_up_etcd, definitions};
+use super::etcd::{ClusterDefinition, DefinitionFormat, backs_up_etcd, definitions};
 
 pub(crate) fn check(context: &SetContext) {
     for one in &definitions(context) {
@@ -22,10 +22,12 @@ pub(crate) fn check(context: &SetContext) {
 
 const MESSAGE: &str = "`etcd` snapshots are stored only on the etcd nodes";
 
-fn check_definition<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) -> Option<()> {
+fn check_definition<'t>(context: &SetContext<'_, 't>, one: &ClusterDefinition<'t>) -> Option<()> {
     let (case, mark) = match one.form {
-        Form::Server if !is_server_sent(one) => ("server", Anchor::Key(one.first(&SERVER_PLACES)?)),
-        Form::Rancher
+        DefinitionFormat::Server if !is_server_sent(one) => {
+            ("server", Anchor::Key(one.first(&SERVER_PLACES)?))
+        }
+        DefinitionFormat::Rancher
             if one
                 .first(&[
                     "/spec/rkeConfig/etcd/s3",
@@ -52,7 +54,7 @@ const SERVER_PLACES: [&str; 5] = [
 ];
 
 /// Whether a server writes snapshots to an object store or to a directory that looks like a remote mount.
-fn is_server_sent(one: &Definition) -> bool {
+fn is_server_sent(one: &ClusterDefinition) -> bool {
     let s3 = one
         .root
         .get("etcd-s3")

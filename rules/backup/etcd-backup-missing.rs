@@ -3,29 +3,32 @@
 use seaworthy_base::finding::Severity;
 use seaworthy_base::value::duration;
 use seaworthy_engine::{Anchor, SetContext, label_at_name};
-use seaworthy_model::{chart_name, every};
+use seaworthy_model::{chart_name, select_all};
 
-use super::coverage::Coverage;
-use super::etcd::{Definition, Form, backs_up_etcd, definitions};
+use super::coverage::BackupCoverage;
+use super::etcd::{ClusterDefinition, DefinitionFormat, backs_up_etcd, definitions};
 
 pub(crate) fn check(context: &SetContext) {
     let definitions = definitions(context);
     for one in &definitions {
         explicit(context, one);
-        if one.form == Form::Kops {
+        if one.form == DefinitionFormat::Kops {
             check_kops(context, one);
         }
     }
-    let without = definitions
-        .iter()
-        .find(|one| matches!(one.form, Form::Kubeadm | Form::Talos | Form::ClusterApi));
+    let without = definitions.iter().find(|one| {
+        matches!(
+            one.form,
+            DefinitionFormat::Kubeadm | DefinitionFormat::Talos | DefinitionFormat::ClusterApi
+        )
+    });
     if let Some(one) = without {
         absent(context, one);
     }
 }
 
 /// Reports snapshots that are disabled or have zero retention.
-fn explicit<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
+fn explicit<'t>(context: &SetContext<'_, 't>, one: &ClusterDefinition<'t>) {
     let off = one.switched_off();
     let retention = [
         "/etcd-snapshot-retention",
@@ -47,8 +50,8 @@ fn explicit<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
 }
 
 /// kops backs up to its state store by default: <https://kops.sigs.k8s.io/operations/etcd_backup_restore_encryption/>.
-fn check_kops<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
-    for cluster in every(one.root, "/spec/etcdClusters/*") {
+fn check_kops<'t>(context: &SetContext<'_, 't>, one: &ClusterDefinition<'t>) {
+    for cluster in select_all(one.root, "/spec/etcdClusters/*") {
         let legacy = cluster.with_text("provider", "Legacy");
         if let Some(node) = legacy {
             one.violation(
@@ -87,7 +90,7 @@ fn check_kops<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
 }
 
 /// Reports an installer without default backups, if the set backs up other data.
-fn absent<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
+fn absent<'t>(context: &SetContext<'_, 't>, one: &ClusterDefinition<'t>) {
     let is_backed_up = context.workloads().any(backs_up_etcd)
         || context.objects.iter().any(|object| {
             let chart = chart_name(object).unwrap_or_default();
@@ -100,9 +103,9 @@ fn absent<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
         return;
     }
     // A management cluster defines other clusters, whose backups are not in this set.
-    let witness = Coverage::of(context.graph())
+    let witness = BackupCoverage::of(context.graph())
         .witness()
-        .filter(|_| one.form != Form::ClusterApi);
+        .filter(|_| one.form != DefinitionFormat::ClusterApi);
     if witness.is_none() && !context.graph().is_complete() {
         return;
     }

@@ -1,23 +1,23 @@
 //! Reads etcd backup settings from k3s, RKE2, Rancher, RKE and kops definitions.
 
 use seaworthy_base::span::SourceId;
-use seaworthy_engine::{Anchor, Diagnostic, SetContext, Site};
+use seaworthy_engine::{Anchor, SetContext, Site, ViolationBuilder};
 use seaworthy_model::{Object, ObjectSet, Workload};
 use seaworthy_yaml::Node;
 
 /// A document that describes a cluster, or a machine of one.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Definition<'t> {
+pub(super) struct ClusterDefinition<'t> {
     source: SourceId,
     /// Its index in the set, if it is an object.
     pub(super) object: Option<usize>,
     pub(super) root: Node<'t>,
-    pub(super) form: Form,
+    pub(super) form: DefinitionFormat,
 }
 
 /// The format of a cluster definition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Form {
+pub(super) enum DefinitionFormat {
     /// The configuration file of a server of k3s or RKE2.
     Server,
     /// `provisioning.cattle.io` Cluster.
@@ -76,10 +76,10 @@ const ETCD_KEYS: &[&str] = &[
 ];
 
 /// Every definition of a set.
-pub(super) fn definitions<'t>(set: &ObjectSet<'t>) -> Vec<Definition<'t>> {
+pub(super) fn definitions<'t>(set: &ObjectSet<'t>) -> Vec<ClusterDefinition<'t>> {
     let mut found = Vec::new();
     for (source, root) in set.plain_documents() {
-        found.extend(form_of_file(root).map(|form| Definition {
+        found.extend(form_of_file(root).map(|form| ClusterDefinition {
             source,
             object: None,
             root,
@@ -87,7 +87,7 @@ pub(super) fn definitions<'t>(set: &ObjectSet<'t>) -> Vec<Definition<'t>> {
         }));
     }
     for (index, object) in set.indexed() {
-        found.extend(form_of(object).map(|form| Definition {
+        found.extend(form_of(object).map(|form| ClusterDefinition {
             source: object.source,
             object: Some(index),
             root: object.root,
@@ -97,53 +97,56 @@ pub(super) fn definitions<'t>(set: &ObjectSet<'t>) -> Vec<Definition<'t>> {
     found
 }
 
-fn form_of_file(root: Node) -> Option<Form> {
+fn form_of_file(root: Node) -> Option<DefinitionFormat> {
     let has = |key: &&&str| root.get(key).is_some();
     if root
         .at("/machine/type")
         .is_some_and(|kind| matches!(&*kind.text(), "controlplane" | "init"))
     {
-        return Some(Form::Talos);
+        return Some(DefinitionFormat::Talos);
     }
     if root.at("/services/etcd").is_some() && root.get("nodes").is_some() {
-        return Some(Form::Rke);
+        return Some(DefinitionFormat::Rke);
     }
     let is_server = SERVER_KEYS.iter().filter(has).nth(1).is_some()
         && ETCD_KEYS.iter().any(|key| root.get(key).is_some())
         && root.get("datastore-endpoint").is_none();
-    is_server.then_some(Form::Server)
+    is_server.then_some(DefinitionFormat::Server)
 }
 
-fn form_of(object: &Object) -> Option<Form> {
+fn form_of(object: &Object) -> Option<DefinitionFormat> {
     match (object.group(), &*object.kind) {
-        ("provisioning.cattle.io", "Cluster") => {
-            object.root.at("/spec/rkeConfig").map(|_| Form::Rancher)
+        ("provisioning.cattle.io", "Cluster") => object
+            .root
+            .at("/spec/rkeConfig")
+            .map(|_| DefinitionFormat::Rancher),
+        ("controlplane.cluster.x-k8s.io", "RKE2ControlPlane") => {
+            Some(DefinitionFormat::Rke2ControlPlane)
         }
-        ("controlplane.cluster.x-k8s.io", "RKE2ControlPlane") => Some(Form::Rke2ControlPlane),
         ("controlplane.cluster.x-k8s.io", "KubeadmControlPlane" | "TalosControlPlane") => {
             let external = object
                 .root
                 .at("/spec/kubeadmConfigSpec/clusterConfiguration/etcd/external");
-            external.is_none().then_some(Form::ClusterApi)
+            external.is_none().then_some(DefinitionFormat::ClusterApi)
         }
-        ("kops.k8s.io", "Cluster") => Some(Form::Kops),
+        ("kops.k8s.io", "Cluster") => Some(DefinitionFormat::Kops),
         ("kubeadm.k8s.io", "ClusterConfiguration") => object
             .root
             .at("/etcd/external")
             .is_none()
-            .then_some(Form::Kubeadm),
+            .then_some(DefinitionFormat::Kubeadm),
         _ => None,
     }
 }
 
-impl<'t> Definition<'t> {
+impl<'t> ClusterDefinition<'t> {
     /// Reports a violation in this definition.
     pub(super) fn violation<'c>(
         &self,
         context: &'c SetContext<'_, 't>,
         mark: Anchor<'static, 't>,
         message: impl Into<String>,
-    ) -> Diagnostic<'c> {
+    ) -> ViolationBuilder<'c> {
         let spot = Site::new(self.source, self.object, mark);
         context.report(spot, message)
     }
@@ -162,19 +165,22 @@ impl<'t> Definition<'t> {
     pub(super) fn switched_off(&self) -> Option<Node<'t>> {
         let on = |pointers: &[&str]| pointers.iter().find_map(|pointer| self.is_on(pointer));
         match self.form {
-            Form::Server => on(&["/etcd-disable-snapshots"]),
-            Form::Rancher => on(&[
+            DefinitionFormat::Server => on(&["/etcd-disable-snapshots"]),
+            DefinitionFormat::Rancher => on(&[
                 "/spec/rkeConfig/etcd/disableSnapshots",
                 "/spec/rkeConfig/machineGlobalConfig/etcd-disable-snapshots",
             ]),
-            Form::Rke2ControlPlane => {
+            DefinitionFormat::Rke2ControlPlane => {
                 on(&["/spec/serverConfig/etcd/backupConfig/disableAutomaticSnapshots"])
             }
-            Form::Rke => {
+            DefinitionFormat::Rke => {
                 let enabled = self.root.at("/services/etcd/backup_config/enabled");
                 enabled.filter(|node| node.as_bool() == Some(false))
             }
-            Form::Kops | Form::Kubeadm | Form::ClusterApi | Form::Talos => None,
+            DefinitionFormat::Kops
+            | DefinitionFormat::Kubeadm
+            | DefinitionFormat::ClusterApi
+            | DefinitionFormat::Talos => None,
         }
     }
 }

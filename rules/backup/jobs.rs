@@ -1,6 +1,6 @@
 //! Recognizes backup workloads by their command or image.
 
-use seaworthy_model::{Object, Release, Workload, every, image_of_values};
+use seaworthy_model::{ChartRelease, Object, Workload, image_of_values, select_all};
 use seaworthy_yaml::Node;
 
 use super::table;
@@ -26,7 +26,7 @@ pub fn makes_backups(workload: Workload) -> Option<String> {
 /// Whether a release runs scheduled backups. Its values must list the containers, as in
 /// <https://bjw-s-labs.github.io/helm-charts/docs/app-template/>.
 pub(super) fn is_release_with_backups(object: &Object) -> bool {
-    let Some(release) = Release::of(object) else {
+    let Some(release) = ChartRelease::of(object) else {
         return false;
     };
     let makes_backups = |container: Node| {
@@ -40,7 +40,7 @@ pub(super) fn is_release_with_backups(object: &Object) -> bool {
         kind.is_some_and(|kind| kind == "cronjob")
     });
     scheduled.any(|controller| {
-        every(controller, "/containers/*")
+        select_all(controller, "/containers/*")
             .into_iter()
             .any(makes_backups)
     })

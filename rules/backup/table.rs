@@ -6,7 +6,7 @@ use seaworthy_yaml::Node;
 
 /// A kind that creates backups or defines their target.
 #[derive(Debug)]
-pub(super) struct Product {
+pub(super) struct BackupKind {
     kind: (&'static str, &'static str),
     /// The field that pauses it; empty if there is none.
     pub(super) paused: &'static str,
@@ -16,7 +16,7 @@ pub(super) struct Product {
 
 /// A kind from which an operator creates a database.
 #[derive(Debug)]
-pub(super) struct Database {
+pub(super) struct DatabaseKind {
     kind: (&'static str, &'static str),
     /// Backups need at least one of these fields.
     pub(super) section: &'static [&'static str],
@@ -33,7 +33,7 @@ pub(super) struct Database {
 include!(concat!(env!("OUT_DIR"), "/backups.rs"));
 
 /// Returns the table entry for a backup object.
-pub(super) fn product(object: &Object) -> Option<&'static Product> {
+pub(super) fn product(object: &Object) -> Option<&'static BackupKind> {
     let mut rows = PRODUCTS.iter();
     rows.find(|row| object.is(row.kind.0, row.kind.1))
 }
@@ -83,7 +83,7 @@ pub fn maker(object: &Object) -> Option<BackupState> {
 }
 
 /// Returns the table entry for a database object.
-pub(super) fn database(object: &Object) -> Option<&'static Database> {
+pub(super) fn database(object: &Object) -> Option<&'static DatabaseKind> {
     let mut rows = DATABASES.iter();
     rows.find(|row| object.is(row.kind.0, row.kind.1))
 }

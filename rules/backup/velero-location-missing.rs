@@ -3,10 +3,10 @@
 use seaworthy_base::finding::{Confidence, Severity};
 use seaworthy_engine::{Anchor, SetContext};
 use seaworthy_model::ObjectSet;
-use seaworthy_model::graph::{ObjectRef, shares};
+use seaworthy_model::graph::{ObjectRef, may_share_namespace};
 
 use super::velero::{
-    Servers, {self},
+    VeleroServers, {self},
 };
 use crate::references::missing::missing;
 
@@ -18,7 +18,7 @@ pub(crate) fn check(context: &SetContext) {
     if schedules.is_empty() {
         return;
     }
-    let default = Default::of(context);
+    let default = DefaultLocation::of(context);
     for schedule in schedules {
         let object = &context.objects[schedule.object];
         let namespace = object.namespace.as_deref();
@@ -36,17 +36,17 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// The default location, for schedules that set none.
-struct Default {
+struct DefaultLocation {
     /// The locations of the set.
     locations: Vec<usize>,
     exists: bool,
 }
 
-impl Default {
+impl DefaultLocation {
     /// A location can mark itself as the default. Otherwise the server's flag applies, which defaults to `default`
     /// (Velero's `pkg/cmd/server/config/config.go`).
     fn of(set: &ObjectSet) -> Self {
-        let servers = Servers::of(set);
+        let servers = VeleroServers::of(set);
         let name = servers
             .flag("default-backup-storage-location")
             .unwrap_or("default");
@@ -73,7 +73,9 @@ impl Default {
     ) -> Option<()> {
         let mut locations = self.locations.iter().copied();
         let &location = locations
-            .find(|&location| shares(context.objects[location].namespace.as_deref(), namespace))
+            .find(|&location| {
+                may_share_namespace(context.objects[location].namespace.as_deref(), namespace)
+            })
             .as_ref()
             .filter(|&&location| !self.exists && !context.graph().is_patched_at(location))?;
         let mark = match context.objects[schedule.object].root.at("/spec/template") {

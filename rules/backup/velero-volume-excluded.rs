@@ -1,20 +1,20 @@
 //! Velero schedules that omit volume data.
 
 use seaworthy_engine::SetContext;
-use seaworthy_model::graph::shares;
+use seaworthy_model::graph::may_share_namespace;
 use seaworthy_model::{Object, ObjectSet, Workload};
 use seaworthy_yaml::Node;
 
-use super::coverage::Coverage;
-use super::velero::{Schedule, Servers};
+use super::coverage::BackupCoverage;
+use super::velero::{Schedule, VeleroServers};
 
 pub(crate) fn check(context: &SetContext) {
     let is_schedule = |object: &Object| object.is("velero.io", "Schedule");
     if !context.objects.iter().any(is_schedule) {
         return;
     }
-    let coverage = Coverage::of(context.graph());
-    let servers = Servers::of(context);
+    let coverage = BackupCoverage::of(context.graph());
+    let servers = VeleroServers::of(context);
     let volumes = volumes(context);
     for schedule in &coverage.velero {
         let lost = || {
@@ -90,7 +90,12 @@ fn volumes<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Volume<'s, 't>> {
 }
 
 /// Whether the schedule includes the volume's namespace and no other backup covers its data.
-fn is_lost(set: &ObjectSet, coverage: &Coverage, schedule: &Schedule, volume: &Volume) -> bool {
+fn is_lost(
+    set: &ObjectSet,
+    coverage: &BackupCoverage,
+    schedule: &Schedule,
+    volume: &Volume,
+) -> bool {
     let namespace = volume.workload.object.namespace.as_deref();
     let metadata = volume.workload.pod.metadata;
     let labels = metadata.and_then(|metadata| metadata.get("labels"));
@@ -108,7 +113,7 @@ fn is_lost(set: &ObjectSet, coverage: &Coverage, schedule: &Schedule, volume: &V
         others.any(|other| {
             other.object != schedule.object
                 && other.takes(namespace)
-                && left_out(other, &Servers::default()).is_none()
+                && left_out(other, &VeleroServers::default()).is_none()
         })
     };
     let is_disposable = volume
@@ -121,8 +126,10 @@ fn is_lost(set: &ObjectSet, coverage: &Coverage, schedule: &Schedule, volume: &V
         && !is_annotated
         && !is_disposable
         && !by_other_schedule()
-        && coverage.of_names(names.into_iter(), namespace).is_none()
-        && coverage.of_namespace(namespace).is_none()
+        && coverage
+            .backup_of_names(names.into_iter(), namespace)
+            .is_none()
+        && coverage.backup_of_namespace(namespace).is_none()
         && set.objects[schedule.object]
             .annotation("seaworthy/backup")
             .is_none()
@@ -131,7 +138,7 @@ fn is_lost(set: &ObjectSet, coverage: &Coverage, schedule: &Schedule, volume: &V
 /// Returns the case, location and message if a schedule omits volumes.
 fn left_out<'t>(
     schedule: &Schedule<'t>,
-    servers: &Servers,
+    servers: &VeleroServers,
 ) -> Option<(&'static str, Node<'t>, String)> {
     let by_files = schedule
         .switch("defaultVolumesToFsBackup")
@@ -193,7 +200,7 @@ fn left_out<'t>(
 }
 
 /// Reports a schedule that needs the node agent if the agent is not deployed with the server.
-fn without_agent(context: &SetContext, schedule: &Schedule, servers: &Servers) -> Option<()> {
+fn without_agent(context: &SetContext, schedule: &Schedule, servers: &VeleroServers) -> Option<()> {
     let switches = ["snapshotMoveData", "defaultVolumesToFsBackup"];
     let node = switches.iter().find_map(|name| {
         let node = schedule.template.get(name)?;
@@ -203,7 +210,7 @@ fn without_agent(context: &SetContext, schedule: &Schedule, servers: &Servers) -
     let namespace = context.objects[server].namespace.as_deref();
     let is_agent = |workload: &Workload| {
         workload.object.kind == "DaemonSet"
-            && shares(workload.object.namespace.as_deref(), namespace)
+            && may_share_namespace(workload.object.namespace.as_deref(), namespace)
             && workload.pod.containers().any(|container| {
                 let image = container.node.text_or_empty("image");
                 image.contains("velero")

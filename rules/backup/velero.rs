@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use seaworthy_base::value::{glob, placeholder};
-use seaworthy_model::{ObjectSet, Release, Selector};
+use seaworthy_model::{ChartRelease, ObjectSet, Selector};
 use seaworthy_yaml::Node;
 
 /// Maximum number of schedules, to bound the work on hostile input.
@@ -36,7 +36,7 @@ pub(super) fn schedules<'t>(set: &ObjectSet<'t>) -> Vec<Schedule<'t>> {
                 .into_iter()
                 .collect();
         }
-        let release = Release::of(object).filter(|release| release.chart == "velero");
+        let release = ChartRelease::of(object).filter(|release| release.chart == "velero");
         let listed = release
             .and_then(|release| release.value("/schedules"))
             .into_iter();
@@ -97,12 +97,12 @@ impl Schedule<'_> {
 
 /// Velero supports `*` in namespace names. A placeholder might match any name.
 fn is_named(glob: &str, namespace: &str) -> bool {
-    glob::matches(glob, namespace) || placeholder::is_unknown(glob)
+    glob::matches(glob, namespace) || placeholder::is_placeholder(glob)
 }
 
 /// The settings of the Velero servers in a set.
 #[derive(Debug, Default)]
-pub(super) struct Servers {
+pub(super) struct VeleroServers {
     /// The indexes of their Deployments.
     pub(super) workloads: Vec<usize>,
     /// Their flags, each as written.
@@ -112,7 +112,7 @@ pub(super) struct Servers {
 /// The last segment of Velero's image: <https://hub.docker.com/r/velero/velero>.
 const IMAGE: &str = "velero/velero";
 
-impl Servers {
+impl VeleroServers {
     /// The servers of a set.
     pub(super) fn of(set: &ObjectSet) -> Self {
         let mut found = Self::default();

@@ -5,11 +5,11 @@ use seaworthy_base::value::placeholder;
 use seaworthy_engine::{SetContext, label_at_name};
 
 use super::claims::claims;
-use super::coverage::Coverage;
+use super::coverage::BackupCoverage;
 
 pub(crate) fn check(context: &SetContext) {
     let graph = context.graph();
-    let coverage = Coverage::of(graph);
+    let coverage = BackupCoverage::of(graph);
     let witness = coverage.witness();
     if witness.is_none() && !context.graph().is_complete() {
         return;
@@ -17,7 +17,7 @@ pub(crate) fn check(context: &SetContext) {
     // With a variable that only the cluster has, a VolSync source can name any claim of its application.
     let sources = graph.of_kind(("volsync.backube", "ReplicationSource"), None);
     let unknown = sources.filter(|(_, it)| {
-        placeholder::is_unknown(&it.root.text_or_empty("/spec/sourcePVC"))
+        placeholder::is_placeholder(&it.root.text_or_empty("/spec/sourcePVC"))
             && context.is_rendered(it)
     });
     let unknown: FxHashSet<_> = unknown.map(|(_, it)| it.source).collect();
@@ -26,7 +26,7 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         }
         // A patch for the claim might also add its backup.
-        if graph.is_patched_at(claim.object) || coverage.of_claim(&claim).is_some() {
+        if graph.is_patched_at(claim.object) || coverage.backup_of_claim(&claim).is_some() {
             continue;
         }
         let is_template = context.objects[claim.object].kind == "StatefulSet";

@@ -86,18 +86,18 @@ fn label<'t>(set: &ObjectSet<'t>, dependency: &Dependency<'t>, step: &Step<'t>) 
     let end = step.end;
     let object = labels::title(&set.objects[end.object]);
     let words = match step.says {
-        StepKind::Need => words(set, dependency),
+        StepKind::Need => describe(set, dependency),
         StepKind::Class => format!(
             "class provided by {}",
             labels::title(&set.objects[dependency.to])
         ),
-        StepKind::Way(via) => labels::words(via, &object),
+        StepKind::Way(via) => labels::describe(via, &object),
     };
     label_in(set, end.object, mark(dependency, step), words)
 }
 
 /// Describes a dependency for a label.
-fn words(set: &ObjectSet, dependency: &Dependency) -> String {
+fn describe(set: &ObjectSet, dependency: &Dependency) -> String {
     let from = labels::title(&set.objects[dependency.from]);
     let to = labels::title(&set.objects[dependency.to]);
     match dependency.need {

@@ -8,7 +8,7 @@ use seaworthy_engine::SetContext;
 use seaworthy_model::access::{
     Access, {self},
 };
-use seaworthy_model::{ObjectSet, Release, Workload};
+use seaworthy_model::{ChartRelease, ObjectSet, Workload};
 use seaworthy_yaml::Node;
 
 use super::ci;
@@ -21,7 +21,7 @@ pub(crate) fn check(context: &SetContext) {
         check_bindings(context, &accounts);
     }
     for (index, object) in context.indexed() {
-        let release = Release::of(object).filter(|release| release.chart == "gitlab-runner");
+        let release = ChartRelease::of(object).filter(|release| release.chart == "gitlab-runner");
         let access = release.and_then(|release| release.value("/rbac/clusterWideAccess"));
         if let Some(access) = access.filter(|access| access.as_bool() == Some(true)) {
             let object = &context.objects[index];
@@ -33,10 +33,10 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// The ServiceAccounts of builds, by namespace and name, each with one of its workloads.
-type Accounts<'s, 't> = FxHashMap<(Cow<'t, str>, Cow<'t, str>), Workload<'s, 't>>;
+type BuildAccounts<'s, 't> = FxHashMap<(Cow<'t, str>, Cow<'t, str>), Workload<'s, 't>>;
 
-fn accounts<'s, 't>(set: &'s ObjectSet<'t>) -> Accounts<'s, 't> {
-    let mut found = Accounts::default();
+fn accounts<'s, 't>(set: &'s ObjectSet<'t>) -> BuildAccounts<'s, 't> {
+    let mut found = BuildAccounts::default();
     for workload in set.workloads() {
         let has_token = workload.pod.spec.bool_at("automountServiceAccountToken") != Some(false);
         if let (true, Some(namespace)) = (has_token, &workload.object.namespace)
@@ -52,7 +52,7 @@ fn accounts<'s, 't>(set: &'s ObjectSet<'t>) -> Accounts<'s, 't> {
     found
 }
 
-fn check_bindings<'t>(context: &SetContext<'_, 't>, accounts: &Accounts<'_, 't>) {
+fn check_bindings<'t>(context: &SetContext<'_, 't>, accounts: &BuildAccounts<'_, 't>) {
     let access = Access::of(context);
     for (index, binding) in context.indexed() {
         if !access::is_binding(binding) || binding.kind != "ClusterRoleBinding" {

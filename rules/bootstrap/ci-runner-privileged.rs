@@ -3,7 +3,7 @@
 use seaworthy_base::span::Span;
 use seaworthy_base::value::contains;
 use seaworthy_engine::{Anchor, SetContext};
-use seaworthy_model::{Object, Release, Workload, every};
+use seaworthy_model::{ChartRelease, Object, Workload, select_all};
 use seaworthy_yaml::Node;
 
 use super::ci;
@@ -42,13 +42,13 @@ fn check_workload(context: &SetContext, workload: Workload) {
         let name = container.name();
         if let Some(node) = privileged {
             context
-                .report((workload.index, node), of_container(&name))
+                .report((workload.index, node), describe_container(&name))
                 .container(&name);
         }
     }
 }
 
-fn of_container(name: &str) -> String {
+fn describe_container(name: &str) -> String {
     format!("container `{name}` runs builds in privileged mode")
 }
 
@@ -96,13 +96,13 @@ fn check_resource<'t>(context: &SetContext<'_, 't>, index: usize, object: &Objec
         };
         mark.map(daemon);
     } else if object.group() == "tekton.dev" {
-        let steps = STEPS.iter().flat_map(|pointer| every(root, pointer));
+        let steps = STEPS.iter().flat_map(|pointer| select_all(root, pointer));
         let privileged = steps.filter(|node| node.as_bool() == Some(true));
         for node in privileged {
             let words = format!("{object} has a privileged build step");
             context.report((index, node), words).case("step");
         }
-    } else if let Some(release) = Release::of(object) {
+    } else if let Some(release) = ChartRelease::of(object) {
         match &*release.chart {
             "gha-runner-scale-set" => {
                 let mode = release.value("/containerMode/type");
@@ -121,7 +121,7 @@ fn check_resource<'t>(context: &SetContext<'_, 't>, index: usize, object: &Objec
 }
 
 /// Containers that the values of a release list.
-fn check_values<'t>(context: &SetContext<'_, 't>, index: usize, release: &Release<'t>) {
+fn check_values<'t>(context: &SetContext<'_, 't>, index: usize, release: &ChartRelease<'t>) {
     for containers in release.controllers() {
         let image = |container: &Node<'t>| container.get("image");
         if !containers.iter().filter_map(image).any(ci::is_ci_image) {
@@ -135,7 +135,7 @@ fn check_values<'t>(context: &SetContext<'_, 't>, index: usize, release: &Releas
             let name = container.key_text().unwrap_or_default();
             if let Some(node) = privileged {
                 context
-                    .report((index, node), of_container(&name))
+                    .report((index, node), describe_container(&name))
                     .container(&name);
             }
         }

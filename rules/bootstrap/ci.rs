@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use rustc_hash::FxHashSet;
 use seaworthy_model::graph::webhooks;
 use seaworthy_model::{
-    Object, ObjectSet, Release, Workload, WorkloadRole, image_of_values, role_of_image,
+    ChartRelease, Object, ObjectSet, Workload, WorkloadRole, image_of_values, role_of_image,
     role_of_kind,
 };
 use seaworthy_yaml::Node;
@@ -61,7 +61,7 @@ pub(super) fn pod_of_builds<'t>(
     if let Some(workload) = workload {
         return Some(workload.pod.spec);
     }
-    match Release::of(object) {
+    match ChartRelease::of(object) {
         Some(release) => {
             let mut charts = RUNNER_CHARTS.iter();
             let (_, pointer) = charts.find(|(chart, _)| *chart == release.chart)?;

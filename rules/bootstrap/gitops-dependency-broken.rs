@@ -6,7 +6,7 @@ mod kinds;
 use seaworthy_base::finding::{Confidence, Severity};
 use seaworthy_engine::{SetContext, label_in};
 use seaworthy_model::Object;
-use seaworthy_model::graph::{Link, ObjectRef, cycles};
+use seaworthy_model::graph::{GraphEdge, ObjectRef, cycles};
 use seaworthy_yaml::Node;
 
 use crate::references::missing::missing;
@@ -96,7 +96,7 @@ fn check_cycles(context: &SetContext, waiting: &[DependsOn]) {
     let links: Vec<_> = known
         .iter()
         .filter_map(|one| {
-            Some(Link {
+            Some(GraphEdge {
                 from: one.from,
                 to: one.to?,
                 cost: 0,

@@ -5,15 +5,17 @@ use std::borrow::Cow;
 use rustc_hash::{FxHashMap, FxHashSet};
 use seaworthy_base::finding::Severity;
 use seaworthy_base::value::placeholder;
-use seaworthy_engine::{Diagnostic, SetContext, label_at_name, label_in};
+use seaworthy_engine::{SetContext, ViolationBuilder, label_at_name, label_in};
 use seaworthy_model::graph::AddressIndex;
-use seaworthy_model::{Address, Object, ObjectSet, Release, WorkloadRole, every, host_of};
+use seaworthy_model::{
+    Address, ChartRelease, Object, ObjectSet, WorkloadRole, host_of, select_all,
+};
 use seaworthy_yaml::Node;
 
-use crate::registry::labels::{title, words};
+use crate::registry::labels::{describe, title};
 
 /// A source that a GitOps controller reads.
-struct Source<'t> {
+struct GitOpsSource<'t> {
     /// The index of its object in the set.
     object: usize,
     /// The URL.
@@ -35,7 +37,7 @@ pub(crate) fn check(context: &SetContext) {
     if sources.is_empty() {
         return;
     }
-    let reached = AddressIndex::of_all(context.graph());
+    let reached = AddressIndex::from_set(context.graph());
     for source in sources {
         let text = source.url.text();
         let namespace = context.objects[source.object].namespace.as_deref();
@@ -50,13 +52,13 @@ pub(crate) fn check(context: &SetContext) {
 
 fn kept_here<'c>(
     context: &'c SetContext,
-    source: &Source,
+    source: &GitOpsSource,
     keeper: usize,
     address: &Address,
-) -> Diagnostic<'c> {
+) -> ViolationBuilder<'c> {
     let hops = address.hops.iter().map(|hop| {
         let object = hop.end.object;
-        let text = words(hop.via, &title(&context.objects[object]));
+        let text = describe(hop.via, &title(&context.objects[object]));
         label_in(context, object, hop.end.node, text)
     });
     let keeper_title = title(&context.objects[keeper]);
@@ -68,8 +70,11 @@ fn kept_here<'c>(
 }
 
 /// Reports a cluster DNS name, even if its workload is unknown.
-fn by_name<'c, 't>(context: &'c SetContext<'_, 't>, source: &Source<'t>) -> Option<Diagnostic<'c>> {
-    let host = host_of(&source.url.text()).filter(|host| !placeholder::is_unknown(host))?;
+fn by_name<'c, 't>(
+    context: &'c SetContext<'_, 't>,
+    source: &GitOpsSource<'t>,
+) -> Option<ViolationBuilder<'c>> {
+    let host = host_of(&source.url.text()).filter(|host| !placeholder::is_placeholder(host))?;
     let service = host.strip_suffix(".svc")?;
     let (name, namespace) = service.split_once('.')?;
     let found = context
@@ -83,7 +88,11 @@ fn by_name<'c, 't>(context: &'c SetContext<'_, 't>, source: &Source<'t>) -> Opti
     (!is_elsewhere).then(|| evaluate(context, source, &format!("Service `{service}`")))
 }
 
-fn evaluate<'c>(context: &'c SetContext, source: &Source, server: &str) -> Diagnostic<'c> {
+fn evaluate<'c>(
+    context: &'c SetContext,
+    source: &GitOpsSource,
+    server: &str,
+) -> ViolationBuilder<'c> {
     let case = if source.is_root { "root" } else { "part" };
     let object = &context.objects[source.object];
     let message = format!("{object} reads from the in-cluster {server}");
@@ -97,13 +106,13 @@ fn evaluate<'c>(context: &'c SetContext, source: &Source, server: &str) -> Diagn
 /// <https://argo-cd.readthedocs.io/en/stable/operator-manual/declarative-setup/#repositories>.
 const ARGO_REPOSITORY: &str = "argocd.argoproj.io/secret-type";
 
-fn sources<'t>(set: &ObjectSet<'t>) -> Vec<Source<'t>> {
+fn sources<'t>(set: &ObjectSet<'t>) -> Vec<GitOpsSource<'t>> {
     let mut found = Vec::new();
     let readers = Readers::of(set);
     for (index, object) in set.indexed() {
         let root = object.root;
         let mut add = |url: Option<Node<'t>>, is_root: bool| {
-            found.extend(url.map(|url| Source {
+            found.extend(url.map(|url| GitOpsSource {
                 object: index,
                 url,
                 is_root,
@@ -116,21 +125,21 @@ fn sources<'t>(set: &ObjectSet<'t>) -> Vec<Source<'t>> {
             }
             ("fluxcd.controlplane.io", "FluxInstance") => add(root.at("/spec/sync/url"), true),
             ("helm.toolkit.fluxcd.io", "HelmRelease") => {
-                let release = Release::of(object);
+                let release = ChartRelease::of(object);
                 add(
                     release.and_then(|release| release.value("/instance/sync/url")),
                     true,
                 );
             }
             ("argoproj.io", "Application") => {
-                of_argo(root, "/spec")
+                argo_repositories(root, "/spec")
                     .into_iter()
                     .for_each(|(url, is_root)| add(Some(url), is_root));
             }
             ("argoproj.io", "ApplicationSet") => {
-                let generators = every(root, "/spec/generators/*/git/repoURL");
+                let generators = select_all(root, "/spec/generators/*/git/repoURL");
                 generators.into_iter().for_each(|url| add(Some(url), true));
-                let template = of_argo(root, "/spec/template/spec").into_iter();
+                let template = argo_repositories(root, "/spec/template/spec").into_iter();
                 template.for_each(|(url, is_root)| add(Some(url), is_root));
             }
             ("", "Secret") if is_argo_repository(object) => add(root.at("/stringData/url"), false),
@@ -143,9 +152,9 @@ fn sources<'t>(set: &ObjectSet<'t>) -> Vec<Source<'t>> {
 }
 
 /// Returns the repositories of an Application. Those without a chart are root sources.
-fn of_argo<'t>(root: Node<'t>, spec: &str) -> Vec<(Node<'t>, bool)> {
+fn argo_repositories<'t>(root: Node<'t>, spec: &str) -> Vec<(Node<'t>, bool)> {
     let one = root.at(&format!("{spec}/source")).into_iter();
-    let all = one.chain(every(root, &format!("{spec}/sources/*")));
+    let all = one.chain(select_all(root, &format!("{spec}/sources/*")));
     let urls =
         all.filter_map(|source| Some((source.get("repoURL")?, source.get("chart").is_none())));
     urls.collect()
@@ -154,12 +163,13 @@ fn of_argo<'t>(root: Node<'t>, spec: &str) -> Vec<(Node<'t>, bool)> {
 /// The consumers of Flux sources, by the source's kind, name and namespace (if known).
 #[derive(Default)]
 struct Readers<'t> {
-    kustomizations: Named<'t>,
-    releases: Named<'t>,
+    kustomizations: NamespacesByName<'t>,
+    releases: NamespacesByName<'t>,
 }
 
 /// Namespaces by kind and name.
-type Named<'t> = FxHashMap<(Cow<'t, str>, Cow<'t, str>), FxHashSet<Option<Cow<'t, str>>>>;
+type NamespacesByName<'t> =
+    FxHashMap<(Cow<'t, str>, Cow<'t, str>), FxHashSet<Option<Cow<'t, str>>>>;
 
 impl<'t> Readers<'t> {
     fn of(set: &ObjectSet<'t>) -> Self {
@@ -187,7 +197,7 @@ impl<'t> Readers<'t> {
     /// Whether a Flux source supplies manifests: a Kustomization reads it, or its kind holds manifests and no release
     /// reads a chart from it.
     fn is_root(&self, source: &Object<'t>) -> bool {
-        let is_read = |readers: &Named<'t>| {
+        let is_read = |readers: &NamespacesByName<'t>| {
             let key = (source.kind.clone(), source.name.clone());
             readers.get(&key).is_some_and(|namespaces| {
                 source.namespace.is_none()

@@ -11,13 +11,13 @@ pub(crate) fn check(context: &SetContext) {
         let root = object.root;
         let one = |found: Option<_>| found.into_iter().collect();
         let found: Vec<_> = match (object.group(), &*object.kind) {
-            ("helm.toolkit.fluxcd.io", "HelmRelease") => one(of_helm_release(object)),
-            ("source.toolkit.fluxcd.io", "OCIRepository") => one(of_oci_repository(object)),
-            ("argoproj.io", "Application") => of_argo(root.get("spec")),
-            ("argoproj.io", "ApplicationSet") => of_argo(root.at("/spec/template/spec")),
-            ("helm.cattle.io", "HelmChart") => one(of_helm_chart(object)),
-            ("kops.k8s.io", "Cluster") => one(of_kops(object)),
-            ("karpenter.k8s.aws", "EC2NodeClass") => one(of_node_class(object)),
+            ("helm.toolkit.fluxcd.io", "HelmRelease") => one(unpinned_helm_release(object)),
+            ("source.toolkit.fluxcd.io", "OCIRepository") => one(unpinned_oci_repository(object)),
+            ("argoproj.io", "Application") => unpinned_argo(root.get("spec")),
+            ("argoproj.io", "ApplicationSet") => unpinned_argo(root.at("/spec/template/spec")),
+            ("helm.cattle.io", "HelmChart") => one(unpinned_helm_chart(object)),
+            ("kops.k8s.io", "Cluster") => one(unpinned_kops(object)),
+            ("karpenter.k8s.aws", "EC2NodeClass") => one(unpinned_node_class(object)),
             _ => continue,
         };
         for found in found {
@@ -53,7 +53,7 @@ impl<'t> Unpinned<'t> {
 }
 
 /// The strictness of a chart's version constraint.
-enum Version {
+enum Pinning {
     /// One version.
     Exact,
     /// The newest within a minor or major one: `~1.4`, `^1.4`, `1.4.x`.
@@ -63,18 +63,18 @@ enum Version {
 }
 
 /// Reads a constraint of `github.com/Masterminds/semver`, as Helm does.
-fn version(text: &str) -> Version {
+fn version(text: &str) -> Pinning {
     let text = text.trim();
-    if placeholder::is_unknown(text) {
-        return Version::Exact;
+    if placeholder::is_placeholder(text) {
+        return Pinning::Exact;
     }
     let begins = |signs: &[char]| text.starts_with(signs);
     if matches!(text, "" | "*" | "x" | "X" | "latest") || begins(&['>']) && !text.contains('<') {
-        Version::Open
+        Pinning::Open
     } else if begins(&['~', '^', '<', '>']) || has_wildcard(text) || text.contains(" - ") {
-        Version::Compatible
+        Pinning::Compatible
     } else {
-        Version::Exact
+        Pinning::Exact
     }
 }
 
@@ -101,24 +101,24 @@ fn evaluate<'t>(
     };
     let text = node.text();
     let message = match version(&text) {
-        Version::Exact => return None,
-        Version::Compatible => format!("{what} follows the version range `{text}`"),
-        Version::Open if text.starts_with('>') => {
+        Pinning::Exact => return None,
+        Pinning::Compatible => format!("{what} follows the version range `{text}`"),
+        Pinning::Open if text.starts_with('>') => {
             format!("{what} has the unbounded version range `{text}`")
         }
-        Version::Open => format!("{what} always uses the latest version"),
+        Pinning::Open => format!("{what} always uses the latest version"),
     };
     Some(Unpinned {
         case,
         mark: Anchor::Value(node),
         message,
-        is_minor: matches!(version(&text), Version::Compatible) || text.starts_with('>'),
+        is_minor: matches!(version(&text), Pinning::Compatible) || text.starts_with('>'),
     })
 }
 
 /// Only charts from a chart repository have versions:
 /// <https://fluxcd.io/flux/components/helm/helmreleases/#chart-template>.
-fn of_helm_release<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
+fn unpinned_helm_release<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
     let spec = object.root.at("/spec/chart/spec")?;
     let kind = spec.text_at("/sourceRef/kind");
     let chart = spec.get("chart")?.text();
@@ -127,7 +127,7 @@ fn of_helm_release<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
 }
 
 /// Without a `ref` the tag is `latest`: <https://fluxcd.io/flux/components/source/ocirepositories/#reference>.
-fn of_oci_repository<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
+fn unpinned_oci_repository<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
     let spec = object.root.get("spec")?;
     let url = spec.get("url")?.text();
     let what = format!("`{url}`");
@@ -149,12 +149,12 @@ fn of_oci_repository<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
 }
 
 /// Checks only charts. A Git source is the user's own repository and follows a branch.
-fn of_argo(spec: Option<Node<'_>>) -> Vec<Unpinned<'_>> {
+fn unpinned_argo(spec: Option<Node<'_>>) -> Vec<Unpinned<'_>> {
     let Some(spec) = spec else { return Vec::new() };
     let many = spec.items_at("sources");
     let sources = spec.get("source").into_iter().chain(many);
     let charts = sources.filter_map(|source| Some((source, source.get("chart")?.text())));
-    let known = charts.filter(|(_, chart)| !placeholder::is_unknown(chart));
+    let known = charts.filter(|(_, chart)| !placeholder::is_placeholder(chart));
     known
         .filter_map(|(source, chart)| {
             evaluate(
@@ -168,7 +168,7 @@ fn of_argo(spec: Option<Node<'_>>) -> Vec<Unpinned<'_>> {
 }
 
 /// An archive or inline chart already has a fixed version: <https://docs.k3s.io/helm>.
-fn of_helm_chart<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
+fn unpinned_helm_chart<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
     let spec = object.root.get("spec")?;
     let chart = spec.get("chart")?.text();
     let is_archive = chart.ends_with(".tgz") || spec.get("chartContent").is_some();
@@ -176,7 +176,7 @@ fn of_helm_chart<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
 }
 
 /// <https://kops.sigs.k8s.io/cluster_spec/>.
-fn of_kops<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
+fn unpinned_kops<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
     let spec = object.root.get("spec")?;
     spec.get("kubernetesVersion").is_none().then(|| Unpinned {
         case: "kubernetes",
@@ -215,7 +215,7 @@ const MOVING: &[&str] = &[
 
 /// Describes the moving revision of a URL; `None` if it is pinned or not a URL.
 fn moving_revision(url: &str) -> Option<String> {
-    if placeholder::is_unknown(url) {
+    if placeholder::is_placeholder(url) {
         return None;
     }
     if url.contains("/releases/latest/download/") {
@@ -254,7 +254,7 @@ fn moving_revision(url: &str) -> Option<String> {
 }
 
 /// <https://karpenter.sh/docs/tasks/managing-amis/>.
-fn of_node_class<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
+fn unpinned_node_class<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
     let terms = object.root.at("/spec/amiSelectorTerms")?.items();
     let alias = terms
         .filter_map(|term| term.get("alias"))
@@ -278,7 +278,7 @@ fn last_segment(url: &str) -> &str {
 
 #[cfg(test)]
 mod tests {
-    use super::{Version, moving_revision, version};
+    use super::{Pinning, moving_revision, version};
 
     #[test]
     fn versions() {
@@ -299,8 +299,8 @@ mod tests {
             ("latest", false, true),
         ] {
             let found = version(text);
-            assert_eq!(matches!(found, Version::Exact), is_exact, "{text}");
-            assert_eq!(matches!(found, Version::Open), is_open, "{text}");
+            assert_eq!(matches!(found, Pinning::Exact), is_exact, "{text}");
+            assert_eq!(matches!(found, Pinning::Open), is_open, "{text}");
         }
     }
 

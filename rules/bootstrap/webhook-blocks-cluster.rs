@@ -2,7 +2,7 @@
 
 use seaworthy_base::finding::{Confidence, Label, Severity};
 use seaworthy_base::value::placeholder;
-use seaworthy_engine::{Anchor, Diagnostic, SetContext, label_at_name};
+use seaworthy_engine::{Anchor, SetContext, ViolationBuilder, label_at_name};
 use seaworthy_model::graph::{Graph, Webhook, webhooks};
 use seaworthy_model::{ObjectSet, Workload};
 
@@ -28,7 +28,7 @@ fn evaluate<'t>(context: &SetContext<'_, 't>, webhook: &Webhook<'t>) -> Option<(
     let graph = context.graph();
     let (namespace, service) = webhook.service()?;
     let namespace = namespace
-        .filter(|namespace| !namespace.is_empty() && !placeholder::is_unknown(namespace))?;
+        .filter(|namespace| !namespace.is_empty() && !placeholder::is_placeholder(namespace))?;
     let servers = servers(graph, &namespace, &service);
     let takes_itself = webhook.selects_namespace(graph, &namespace) == Some(true)
         && selects_pods_of(webhook, &servers);
@@ -102,7 +102,7 @@ fn violation<'c>(
     servers: &[Workload],
     case: &str,
     message: String,
-) -> Diagnostic<'c> {
+) -> ViolationBuilder<'c> {
     let mark = match webhook.node.get("namespaceSelector") {
         Some(selector) => Anchor::Value(selector),
         None => Anchor::missing(webhook.node, "namespaceSelector"),

@@ -2,10 +2,10 @@
 
 use seaworthy_engine::{Anchor, SetContext};
 use seaworthy_model::Object;
-use seaworthy_model::graph::shares;
+use seaworthy_model::graph::may_share_namespace;
 use seaworthy_yaml::Node;
 
-use super::rook::{Resource, clusters};
+use super::rook::{RookResource, clusters};
 
 pub(crate) fn check(context: &SetContext) {
     for (index, cluster) in clusters(context) {
@@ -13,7 +13,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn plain(context: &SetContext, index: usize, cluster: &Resource) -> Option<()> {
+fn plain(context: &SetContext, index: usize, cluster: &RookResource) -> Option<()> {
     let dashboard = cluster.spec.get("dashboard")?;
     let ssl = dashboard.get("ssl");
     // The chart enables TLS by default.
@@ -28,7 +28,7 @@ fn plain(context: &SetContext, index: usize, cluster: &Resource) -> Option<()> {
     let namespace = context.objects[index].namespace.as_deref();
     let mut objects = context.indexed();
     let way = objects.find_map(|(other, object)| {
-        let is_near = shares(object.namespace.as_deref(), namespace);
+        let is_near = may_share_namespace(object.namespace.as_deref(), namespace);
         Some((other, entry_point(object).filter(|_| is_near)?))
     });
     let (case, message) = match way {

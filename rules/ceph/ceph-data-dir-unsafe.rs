@@ -6,7 +6,7 @@ use seaworthy_base::value::{path, placeholder};
 use seaworthy_engine::{Anchor, SetContext};
 use seaworthy_yaml::Node;
 
-use super::rook::{Resource, clusters};
+use super::rook::{RookResource, clusters};
 
 /// Directories that are emptied when a node boots.
 const TEMPORARY: &[&str] = &["/dev", "/mnt/tmp", "/run", "/tmp", "/var/run", "/var/tmp"];
@@ -19,7 +19,7 @@ pub(crate) fn check(context: &SetContext) {
     for (index, cluster) in clusters(context) {
         let directory = cluster.spec.get("dataDirHostPath");
         let text = directory.map(Node::text).unwrap_or_default();
-        if placeholder::is_unknown(&text) {
+        if placeholder::is_placeholder(&text) {
             continue;
         }
         let Some(node) = directory.filter(|_| !text.is_empty()) else {
@@ -46,7 +46,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn missing(context: &SetContext, index: usize, cluster: &Resource, directory: Option<Node>) {
+fn missing(context: &SetContext, index: usize, cluster: &RookResource, directory: Option<Node>) {
     let has_claims = cluster.spec.at("/mon/volumeClaimTemplate").is_some();
     if has_claims || directory.is_none() && cluster.has_defaults {
         return;

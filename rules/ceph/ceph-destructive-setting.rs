@@ -1,9 +1,9 @@
 //! Settings that are for tearing a cluster down.
 
-use seaworthy_engine::{Anchor, Diagnostic, ObjectContext};
+use seaworthy_engine::{Anchor, ObjectContext, ViolationBuilder};
 use seaworthy_yaml::Node;
 
-use super::rook::{Resource, resources};
+use super::rook::{RookResource, resources};
 
 pub(crate) fn check(context: &ObjectContext) {
     let object = context.object;
@@ -35,7 +35,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn check_cluster(context: &ObjectContext, cluster: &Resource) {
+fn check_cluster(context: &ObjectContext, cluster: &RookResource) {
     let (spec, name) = (cluster.spec, &cluster.name);
     let armed = spec.at("/cleanupPolicy/confirmation");
     if let Some(armed) = armed.filter(|it| it.text() == "yes-really-destroy-data") {
@@ -65,9 +65,9 @@ fn check_cluster(context: &ObjectContext, cluster: &Resource) {
 /// Reports a resource whose pools are deleted with it.
 fn unpreserved<'c>(
     context: &'c ObjectContext,
-    resource: &Resource,
+    resource: &RookResource,
     field: &'static str,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let spec = resource.spec;
     // The resource does not own its pools.
     if spec.is_true(&format!("/{field}"))

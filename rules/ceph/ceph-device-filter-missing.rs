@@ -98,7 +98,7 @@ fn unstable(context: &ObjectContext, device: Node) -> Option<()> {
         let rest = short.strip_prefix(start);
         rest.is_some_and(|rest| !rest.is_empty() && rest.bytes().all(|b| b.is_ascii_alphanumeric()))
     });
-    if placeholder::is_unknown(&name) || !is_kernel_name {
+    if placeholder::is_placeholder(&name) || !is_kernel_name {
         return None;
     }
     let message = format!("device name `{name}` might refer to another disk after a reboot");

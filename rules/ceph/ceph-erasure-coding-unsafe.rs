@@ -6,7 +6,7 @@ use seaworthy_model::Object;
 use seaworthy_model::graph::Graph;
 use seaworthy_yaml::Node;
 
-use super::rook::{Pool, Purpose, cluster_of, clusters, pools, stretch_setting};
+use super::rook::{Pool, PoolPurpose, cluster_of, clusters, pools, stretch_setting};
 
 pub(crate) fn check(context: &SetContext) {
     let clusters = clusters(context);
@@ -37,12 +37,12 @@ fn check_chunks(
         node.as_i64().filter(|count| *count < 2).map(|_| node)
     };
     let (case, mark, message) = match pool.purpose {
-        Purpose::Metadata => (
+        PoolPurpose::Metadata => (
             "metadata",
             Anchor::Key(coded),
             format!("the metadata pool of `{name}` cannot be erasure coded"),
         ),
-        Purpose::FirstData => (
+        PoolPurpose::FirstData => (
             "first-data",
             Anchor::Key(coded),
             format!(

@@ -6,7 +6,7 @@ use seaworthy_model::ObjectSet;
 use seaworthy_yaml::Node;
 
 use super::ceph_pool_unsafe_replication::domains;
-use super::rook::{Pool, Resource, cluster_of, clusters, pools};
+use super::rook::{Pool, RookResource, cluster_of, clusters, pools};
 
 pub(crate) fn check(context: &SetContext) {
     let clusters = clusters(context);
@@ -45,7 +45,7 @@ struct FailureDomains<'t> {
 /// Returns the failure domains that are available to a pool; `None` if they are unknown.
 fn failure_domains<'t>(
     set: &ObjectSet<'t>,
-    cluster: &Resource<'t>,
+    cluster: &RookResource<'t>,
     pool: &Pool<'t>,
 ) -> Option<FailureDomains<'t>> {
     let (what, (count, node)) = match pool.spec.text_at("failureDomain").as_deref() {
@@ -60,7 +60,7 @@ fn failure_domains<'t>(
 }
 
 /// Returns the number of storage hosts and the node that defines them.
-fn hosts<'t>(set: &ObjectSet<'t>, cluster: &Resource<'t>) -> Option<(i64, Node<'t>)> {
+fn hosts<'t>(set: &ObjectSet<'t>, cluster: &RookResource<'t>) -> Option<(i64, Node<'t>)> {
     let storage = cluster.spec.get("storage")?;
     // The chart uses all nodes by default.
     let all_nodes = storage.get("useAllNodes").map(Node::as_bool);

@@ -16,7 +16,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let node = cluster.spec.at("/cephVersion/image")?;
     let text = node.text();
     let image = ImageReference::parse(&text)?;
-    if image.digest.is_some() || placeholder::is_unknown(&text) || !is_moving(image.tag) {
+    if image.digest.is_some() || placeholder::is_placeholder(&text) || !is_moving(image.tag) {
         return None;
     }
     let message = format!("image `{text}` is not pinned, so a restart can upgrade Ceph");

@@ -42,7 +42,7 @@ fn check_count(
             format!(
                 "{} has only {}, so one failure stops all storage",
                 context.object,
-                words(count)
+                describe(count)
             ),
         ),
         3 if stretched.is_some() => (
@@ -72,7 +72,7 @@ fn check_count(
     Some(())
 }
 
-fn words(count: i64) -> &'static str {
+fn describe(count: i64) -> &'static str {
     if count == 1 {
         "1 monitor"
     } else {

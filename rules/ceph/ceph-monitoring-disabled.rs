@@ -1,10 +1,10 @@
 //! Ceph clusters without monitoring.
 
 use seaworthy_engine::{Anchor, SetContext};
-use seaworthy_model::{Release, WorkloadRole};
+use seaworthy_model::{ChartRelease, WorkloadRole};
 use seaworthy_yaml::Node;
 
-use super::rook::{Resource, clusters, values};
+use super::rook::{RookResource, clusters, values};
 
 pub(crate) fn check(context: &SetContext) {
     let clusters = clusters(context);
@@ -32,7 +32,7 @@ pub(crate) fn check(context: &SetContext) {
             .map_or(cluster.spec, |values| values)
             .get("monitoring");
         // Values from other sources might enable it.
-        let release = Release::of(&context.objects[index]);
+        let release = ChartRelease::of(&context.objects[index]);
         let is_open = release.is_some_and(|release| !release.is_whole)
             && monitoring.is_none_or(|monitoring| monitoring.get("enabled").is_none());
         let off = cluster.spec.at("/monitoring/metricsDisabled");
@@ -48,7 +48,7 @@ pub(crate) fn check(context: &SetContext) {
 fn unwatched(
     context: &SetContext,
     index: usize,
-    cluster: &Resource,
+    cluster: &RookResource,
     monitoring: Option<Node>,
     has_prometheus: bool,
 ) {

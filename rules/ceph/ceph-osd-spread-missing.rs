@@ -2,7 +2,7 @@
 
 use seaworthy_engine::{Anchor, ObjectContext};
 use seaworthy_model::graph::Claim;
-use seaworthy_model::{VolumeTrait, makes};
+use seaworthy_model::{VolumeTrait, provisioner_has};
 use seaworthy_yaml::Node;
 
 use super::rook::cluster;
@@ -103,5 +103,5 @@ fn is_local<'t>(context: &ObjectContext<'_, 't>, spec: Node<'t>) -> bool {
     };
     let class = context.graph().storage_class(claim);
     let provisioner = class.and_then(|class| class.provisioner);
-    provisioner.is_some_and(|it| makes(&it, VolumeTrait::NodeLocal))
+    provisioner.is_some_and(|it| provisioner_has(&it, VolumeTrait::NodeLocal))
 }

@@ -5,7 +5,7 @@ use seaworthy_engine::{Anchor, SetContext, label_in};
 use seaworthy_model::Object;
 use seaworthy_yaml::Node;
 
-use super::rook::{Pool, Purpose, cluster, cluster_of, clusters, pools, stretch_setting};
+use super::rook::{Pool, PoolPurpose, cluster, cluster_of, clusters, pools, stretch_setting};
 
 pub(crate) fn check(context: &SetContext) {
     let clusters = clusters(context);
@@ -30,7 +30,7 @@ fn replicated(
     let name = &pool.name;
     let is_coded = pool.spec.get("erasureCoded").is_some();
     let Some(replicated) = pool.spec.get("replicated") else {
-        let is_alone = pool.purpose == Purpose::Block && !is_coded;
+        let is_alone = pool.purpose == PoolPurpose::Block && !is_coded;
         if is_alone {
             let mark = Anchor::missing(pool.spec, "replicated");
             let message = format!("pool `{name}` sets neither `replicated` nor `erasureCoded`");

@@ -4,7 +4,7 @@ use seaworthy_base::value::{Quantity, placeholder};
 use seaworthy_engine::{Anchor, ObjectContext};
 use seaworthy_yaml::Node;
 
-use super::rook::{Resource, resources};
+use super::rook::{RookResource, resources};
 
 /// The essential daemons, with Rook's minimum memory in MiB:
 /// <https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#cluster-wide-resources-configuration-settings>.
@@ -28,7 +28,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn check_cluster<'t>(context: &ObjectContext<'_, 't>, cluster: &Resource<'t>) {
+fn check_cluster<'t>(context: &ObjectContext<'_, 't>, cluster: &RookResource<'t>) {
     let (spec, name) = (cluster.spec, &cluster.name);
     let written = spec.get("resources");
     let without_requests: Vec<_> = DAEMONS
@@ -102,7 +102,7 @@ fn too_little(context: &ObjectContext, daemon: &str, resources: Node, least: i64
     let node = limit.or_else(|| resources.at("/requests/memory"))?;
     let text = node.text();
     let mebibytes = |count: i64| Quantity::from_units(count << 20);
-    let value = Quantity::parse(&text).filter(|_| !placeholder::is_unknown(&text))?;
+    let value = Quantity::parse(&text).filter(|_| !placeholder::is_placeholder(&text))?;
     let (case, words) = if value < mebibytes(least) {
         ("too-little", format!("Rook's minimum of {least}Mi"))
     } else if daemon == "osd" && value < mebibytes(RECOMMENDED_OSD_MIB) {
@@ -117,7 +117,11 @@ fn too_little(context: &ObjectContext, daemon: &str, resources: Node, least: i64
 }
 
 /// Metadata servers and gateways.
-fn check_daemon(context: &ObjectContext, resource: &Resource, field: &'static str) -> Option<()> {
+fn check_daemon(
+    context: &ObjectContext,
+    resource: &RookResource,
+    field: &'static str,
+) -> Option<()> {
     let daemon = resource.spec.get(field)?;
     if daemon.get("resources").is_some() || is_given_requests(context) {
         return None;

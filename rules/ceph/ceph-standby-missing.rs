@@ -3,7 +3,7 @@
 use seaworthy_engine::{Anchor, ObjectContext};
 use seaworthy_yaml::Node;
 
-use super::rook::{Resource, resources};
+use super::rook::{RookResource, resources};
 
 pub(crate) fn check(context: &ObjectContext) {
     for resource in resources(context.object) {
@@ -30,7 +30,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn manager(context: &ObjectContext, cluster: &Resource) {
+fn manager(context: &ObjectContext, cluster: &RookResource) {
     let (spec, name) = (cluster.spec, &cluster.name);
     let count = spec.at("/mgr/count");
     if let Some(count) = count.filter(|count| count.as_i64() == Some(1)) {
@@ -42,7 +42,7 @@ fn manager(context: &ObjectContext, cluster: &Resource) {
     }
 }
 
-fn gateway(context: &ObjectContext, store: &Resource) -> Option<()> {
+fn gateway(context: &ObjectContext, store: &RookResource) -> Option<()> {
     let gateway = store.spec.get("gateway")?;
     // The gateway is external.
     if gateway.get("externalRgwEndpoints").is_some() {
@@ -59,7 +59,7 @@ fn gateway(context: &ObjectContext, store: &Resource) -> Option<()> {
     Some(())
 }
 
-fn metadata_server(context: &ObjectContext, filesystem: &Resource) -> Option<()> {
+fn metadata_server(context: &ObjectContext, filesystem: &RookResource) -> Option<()> {
     let (server, name) = (filesystem.spec.get("metadataServer")?, &filesystem.name);
     if server.int_at("/activeCount") == Some(0) {
         let count = server.get("activeCount")?;
@@ -78,7 +78,7 @@ fn metadata_server(context: &ObjectContext, filesystem: &Resource) -> Option<()>
 }
 
 /// Reports a mirrored pool without a mirror daemon.
-fn mirror(context: &ObjectContext, pool: &Resource) -> Option<()> {
+fn mirror(context: &ObjectContext, pool: &RookResource) -> Option<()> {
     let enabled = pool.spec.flag_at("/mirroring/enabled", true)?;
     let mut objects = context.objects.iter();
     if objects.any(|object| object.is("ceph.rook.io", "CephRBDMirror")) {

@@ -37,4 +37,4 @@ pub(super) mod ceph_safety_check_disabled;
 #[path = "ceph-standby-missing.rs"]
 pub(super) mod ceph_standby_missing;
 
-pub use rook::{Resource, resources};
+pub use rook::{RookResource, resources};

@@ -5,13 +5,13 @@
 
 use std::borrow::Cow;
 
-use seaworthy_model::graph::shares;
-use seaworthy_model::{Object, ObjectSet, Release};
+use seaworthy_model::graph::may_share_namespace;
+use seaworthy_model::{ChartRelease, Object, ObjectSet};
 use seaworthy_yaml::Node;
 
 /// A Rook resource.
 #[derive(Clone)]
-pub struct Resource<'t> {
+pub struct RookResource<'t> {
     /// `CephCluster`.
     pub kind: &'static str,
     /// Its name. A chart's cluster has the name of the release.
@@ -29,12 +29,12 @@ pub(super) struct Pool<'t> {
     pub(super) name: Cow<'t, str>,
     /// Its replication settings.
     pub(super) spec: Node<'t>,
-    pub(super) purpose: Purpose,
+    pub(super) purpose: PoolPurpose,
 }
 
 /// The purpose of a pool.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Purpose {
+pub(super) enum PoolPurpose {
     /// Block devices.
     Block,
     /// The first data pool of a file system, which also holds backtraces for the others.
@@ -63,17 +63,17 @@ const KINDS: &[&str] = &[
 
 /// Returns the Rook resources that an object or its values define. Skips external clusters, which use only the image
 /// setting.
-pub fn resources<'t>(object: &Object<'t>) -> Vec<Resource<'t>> {
-    let mut all = written(object);
+pub fn resources<'t>(object: &Object<'t>) -> Vec<RookResource<'t>> {
+    let mut all = written_resources(object);
     all.retain(|it| it.kind != "CephCluster" || !it.spec.is_true("/external/enable"));
     all
 }
 
-fn written<'t>(object: &Object<'t>) -> Vec<Resource<'t>> {
+fn written_resources<'t>(object: &Object<'t>) -> Vec<RookResource<'t>> {
     if object.group() == "ceph.rook.io" {
         let kind = KINDS.iter().find(|kind| **kind == object.kind);
         let found = kind.and_then(|kind| {
-            Some(Resource {
+            Some(RookResource {
                 kind,
                 name: object.name.clone(),
                 spec: object.root.get("spec")?,
@@ -85,7 +85,7 @@ fn written<'t>(object: &Object<'t>) -> Vec<Resource<'t>> {
     let Some(values) = values(object) else {
         return Vec::new();
     };
-    let cluster = values.get("cephClusterSpec").map(|spec| Resource {
+    let cluster = values.get("cephClusterSpec").map(|spec| RookResource {
         kind: "CephCluster",
         name: object.name.clone(),
         spec,
@@ -94,7 +94,7 @@ fn written<'t>(object: &Object<'t>) -> Vec<Resource<'t>> {
     let listed = LISTS.iter().flat_map(|(key, kind)| {
         let items = values.get(key).into_iter().flat_map(Node::items);
         items.filter_map(|item| {
-            Some(Resource {
+            Some(RookResource {
                 kind,
                 name: item.text_or_empty("name"),
                 spec: item.get("spec")?,
@@ -107,20 +107,20 @@ fn written<'t>(object: &Object<'t>) -> Vec<Resource<'t>> {
 
 /// Returns the values of a `rook-ceph-cluster` release.
 pub(super) fn values<'t>(object: &Object<'t>) -> Option<Node<'t>> {
-    let release = Release::of(object)?;
+    let release = ChartRelease::of(object)?;
     release
         .values
         .filter(|_| release.chart == "rook-ceph-cluster")
 }
 
 /// Returns the Ceph cluster that an object defines.
-pub(super) fn cluster<'t>(object: &Object<'t>) -> Option<Resource<'t>> {
+pub(super) fn cluster<'t>(object: &Object<'t>) -> Option<RookResource<'t>> {
     let mut all = resources(object).into_iter();
     all.find(|resource| resource.kind == "CephCluster")
 }
 
 /// Returns every Ceph cluster with the index of its object.
-pub(super) fn clusters<'t>(set: &ObjectSet<'t>) -> Vec<(usize, Resource<'t>)> {
+pub(super) fn clusters<'t>(set: &ObjectSet<'t>) -> Vec<(usize, RookResource<'t>)> {
     set.indexed()
         .filter_map(|(index, object)| Some((index, cluster(object)?)))
         .collect()
@@ -129,25 +129,25 @@ pub(super) fn clusters<'t>(set: &ObjectSet<'t>) -> Vec<(usize, Resource<'t>)> {
 /// Returns the cluster of the pool at this index; `None` if it is missing or ambiguous.
 pub(super) fn cluster_of<'c, 't>(
     set: &ObjectSet<'t>,
-    clusters: &'c [(usize, Resource<'t>)],
+    clusters: &'c [(usize, RookResource<'t>)],
     pool: usize,
-) -> Option<&'c (usize, Resource<'t>)> {
+) -> Option<&'c (usize, RookResource<'t>)> {
     let namespace = |index: usize| set.objects[index].namespace.as_deref();
     let mut near = clusters
         .iter()
-        .filter(|(cluster, _)| shares(namespace(*cluster), namespace(pool)));
+        .filter(|(cluster, _)| may_share_namespace(namespace(*cluster), namespace(pool)));
     near.next().filter(|_| near.next().is_none())
 }
 
 /// Returns the node that makes this a stretch cluster.
-pub(super) fn stretch_setting<'t>(cluster: &Resource<'t>) -> Option<Node<'t>> {
+pub(super) fn stretch_setting<'t>(cluster: &RookResource<'t>) -> Option<Node<'t>> {
     cluster.spec.at("/mon/stretchCluster")
 }
 
 /// Returns the pools that an object defines.
 pub(super) fn pools<'t>(object: &Object<'t>) -> Vec<Pool<'t>> {
     let mut found = Vec::new();
-    for Resource {
+    for RookResource {
         kind, name, spec, ..
     } in resources(object)
     {
@@ -159,21 +159,21 @@ pub(super) fn pools<'t>(object: &Object<'t>) -> Vec<Pool<'t>> {
             }));
         };
         match kind {
-            "CephBlockPool" => push(Some(spec), Purpose::Block),
+            "CephBlockPool" => push(Some(spec), PoolPurpose::Block),
             "CephFilesystem" => {
-                push(spec.get("metadataPool"), Purpose::Metadata);
+                push(spec.get("metadataPool"), PoolPurpose::Metadata);
                 for (at, pool) in spec.items_at("dataPools").enumerate() {
                     let first = if at == 0 {
-                        Purpose::FirstData
+                        PoolPurpose::FirstData
                     } else {
-                        Purpose::Data
+                        PoolPurpose::Data
                     };
                     push(Some(pool), first);
                 }
             }
             "CephObjectStore" | "CephObjectZone" => {
-                push(spec.get("metadataPool"), Purpose::Metadata);
-                push(spec.get("dataPool"), Purpose::Data);
+                push(spec.get("metadataPool"), PoolPurpose::Metadata);
+                push(spec.get("dataPool"), PoolPurpose::Data);
             }
             _ => {}
         }

@@ -1,19 +1,19 @@
 //! Data that Flux or Argo CD deletes as a side effect of a change.
 
 use rustc_hash::FxHashMap;
-use seaworthy_api::update::Reason;
+use seaworthy_api::update::RefusalReason;
 use seaworthy_base::finding::Severity;
 use seaworthy_engine::SetContext;
-use seaworthy_model::change::{Change, holds_data};
+use seaworthy_model::change::{SetChange, holds_data};
 use seaworthy_model::{Object, ObjectSet};
 use seaworthy_yaml::Node;
 
 /// The new objects by kind, and by kind and name.
-type AdmittedObject<'s> = FxHashMap<(&'s str, Option<&'s str>), Vec<usize>>;
+type AddedObjects<'s> = FxHashMap<(&'s str, Option<&'s str>), Vec<usize>>;
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
     let change = context.change()?;
-    let mut created = AdmittedObject::default();
+    let mut created = AddedObjects::default();
     for index in change.created() {
         let Object { kind, name, .. } = &context.objects[index];
         for name in [None, Some(&**name)] {
@@ -46,7 +46,7 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
         if let Some(refusal) = update
             .refusals
             .iter()
-            .find(|refusal| refusal.reason == Reason::Immutable && holds_data(object))
+            .find(|refusal| refusal.reason == RefusalReason::Immutable && holds_data(object))
         {
             let message = format!("the forced update deletes {object} and its data");
             context
@@ -101,9 +101,9 @@ fn report(context: &SetContext, (index, node): (usize, Node<'_>), lost: &[usize]
 
 /// The place in the new set that makes an object disappear; `None` if deleting it is the purpose of the change.
 fn cause<'t>(
-    change: Change<'_, 't>,
+    change: SetChange<'_, 't>,
     old: usize,
-    created: &AdmittedObject<'_>,
+    created: &AddedObjects<'_>,
 ) -> Option<(usize, Node<'t>)> {
     let deployers = || change.old.deployers(old).map(|deployer| deployer.index);
     let survivor = deployers().find_map(|old| change.new_index(old))?;

@@ -2,7 +2,7 @@
 
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::SetContext;
-use seaworthy_model::graph::shares;
+use seaworthy_model::graph::may_share_namespace;
 use seaworthy_model::{Object, ObjectSet, Selector};
 use seaworthy_yaml::Node;
 
@@ -123,13 +123,13 @@ fn selects(
             namespaces.is_true("any")
                 || namespaces
                     .items_at("matchNames")
-                    .any(|name| shares(Some(&name.text()), namespace))
+                    .any(|name| may_share_namespace(Some(&name.text()), namespace))
         }
-        None => shares(owner.namespace.as_deref(), namespace),
+        None => may_share_namespace(owner.namespace.as_deref(), namespace),
     };
     let selector = is_in_reach.then_some(selector);
     let selector = if owner.kind == "Service" {
-        Selector::of_map(selector)
+        Selector::from_map(selector)
     } else {
         Selector::new(selector)
     }?;
@@ -139,9 +139,9 @@ fn selects(
             .iter()
             .any(|end| key.ends_with(end))
     };
-    let is_unknown = selector.values().any(placeholder::is_unknown)
-        || selector
-            .keys()
-            .any(|key| label(key).map_or(is_added(key), |value| placeholder::is_unknown(&value)));
+    let is_unknown = selector.values().any(placeholder::is_placeholder)
+        || selector.keys().any(|key| {
+            label(key).map_or(is_added(key), |value| placeholder::is_placeholder(&value))
+        });
     (!is_unknown).then(|| selector.matches(label))
 }

@@ -1,8 +1,8 @@
 //! Updates that the API server refuses.
 
-use seaworthy_api::update::{CLAIM_SIZE, Reason, Refusal};
+use seaworthy_api::update::{CLAIM_SIZE, Refusal, RefusalReason};
 use seaworthy_engine::{ObjectContext, SetContext};
-use seaworthy_model::change::{Deployer, Update, holds_data};
+use seaworthy_model::change::{Deployer, ObjectUpdate, holds_data};
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
     let change = context.change()?;
@@ -19,44 +19,46 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
     Some(())
 }
 
-fn report(context: &ObjectContext, update: &Update<'_>, refusal: &Refusal<'_>) {
+fn report(context: &ObjectContext, update: &ObjectUpdate<'_>, refusal: &Refusal<'_>) {
     let (object, field) = (context.object, &refusal.field);
     let report = |case: &'static str, message| context.report(refusal.node, message).case(case);
     match &refusal.reason {
-        Reason::Immutable if update.old.at("spec.ttlSecondsAfterFinished").is_some() => report(
-            "job-with-ttl",
-            format!("`{field}` of {object} cannot be changed until its TTL deletes it"),
-        ),
-        Reason::Immutable => report(
+        RefusalReason::Immutable if update.old.at("spec.ttlSecondsAfterFinished").is_some() => {
+            report(
+                "job-with-ttl",
+                format!("`{field}` of {object} cannot be changed until its TTL deletes it"),
+            )
+        }
+        RefusalReason::Immutable => report(
             "immutable",
             format!("`{field}` of {object} cannot be changed"),
         )
         .help(replacement_hint(context, field)),
-        Reason::Rule(message) => report(
+        RefusalReason::Rule(message) => report(
             "transition-rule",
             format!("{object} cannot be updated: {message}"),
         )
         .help(replacement_hint(context, field)),
-        Reason::Assigned => report(
+        RefusalReason::Assigned => report(
             "assigned",
             format!("`{field}` of {object} must stay what the cluster assigned"),
         ),
-        Reason::Shrinks => report(
+        RefusalReason::Shrinks => report(
             "shrink",
             format!(
                 "{object} cannot shrink from `{}`",
                 update.old.text(CLAIM_SIZE)
             ),
         ),
-        Reason::Grows => report(
+        RefusalReason::Grows => report(
             "grow",
             format!("the StorageClass of {object} does not allow it to grow"),
         ),
-        Reason::LeftoverStrategy => report(
+        RefusalReason::LeftoverStrategy => report(
             "strategy",
             format!("{object} keeps a default `rollingUpdate`, which this type forbids"),
         ),
-        Reason::StoredVersion => report(
+        RefusalReason::StoredVersion => report(
             "stored-version",
             format!("objects of `{}` are still stored as `{field}`", object.name),
         ),

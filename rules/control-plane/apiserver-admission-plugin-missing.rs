@@ -9,8 +9,8 @@ pub(crate) fn check(context: &SetContext) {
     for server in context.components_of(Program::ApiServer) {
         let setting = FLAGS.iter().find_map(|flag| server.setting(flag));
         let place = match setting {
-            Some(setting) if setting.is_unknown() => continue,
-            Some(setting) => Anchor::of_setting(setting),
+            Some(setting) if setting.is_placeholder() => continue,
+            Some(setting) => Anchor::at_setting(setting),
             None if server.lacks(&FLAGS) => {
                 Anchor::missing(server.place, "enable-admission-plugins")
             }

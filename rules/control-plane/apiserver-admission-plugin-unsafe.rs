@@ -143,7 +143,7 @@ fn why_unknown(plugin: &str, minor: u16) -> Option<String> {
             .chain(HARMLESS.iter().copied())
             .chain(["AlwaysAdmit"])
     };
-    if known().any(|name| name == plugin) || placeholder::is_unknown(plugin) {
+    if known().any(|name| name == plugin) || placeholder::is_placeholder(plugin) {
         return None;
     }
     if let Some(meant) = near::nearest(plugin, known()) {

@@ -1,7 +1,7 @@
 //! API servers that write no audit log.
 
 use seaworthy_engine::{Anchor, SetContext};
-use seaworthy_model::{Component, Form, Object, Program};
+use seaworthy_model::{Completeness, Component, Object, Program};
 
 /// Flags that set the log destination.
 const SINKS: &[&str] = &["audit-log-path", "audit-webhook-config-file"];
@@ -49,7 +49,8 @@ fn check_server(context: &SetContext, server: &Component) {
         let mut rows = DEFINITIONS.iter();
         is_whole(object) && rows.any(|(group, kind, _)| object.is(group, kind))
     });
-    let is_complete = !server.is_open && (server.form == Form::CommandLine || is_definition);
+    let is_complete =
+        !server.is_open && (server.form == Completeness::CommandLine || is_definition);
     let is_shown = sink.is_some() || policy.is_some();
     match (sink, policy) {
         _ if is_shown && server.is_excerpt() => None,

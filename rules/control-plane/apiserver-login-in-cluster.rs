@@ -35,7 +35,7 @@ fn issuers<'t>(set: &ObjectSet<'t>) -> Vec<(String, Site<'t>)> {
         let setting = server.setting("oidc-issuer-url")?;
         Some((
             setting.value.to_string(),
-            Site::in_component(server, Anchor::of_setting(setting)),
+            Site::in_component(server, Anchor::at_setting(setting)),
         ))
     });
     let files = set.of_kind("apiserver.config.k8s.io", "AuthenticationConfiguration");
@@ -49,7 +49,7 @@ fn issuers<'t>(set: &ObjectSet<'t>) -> Vec<(String, Site<'t>)> {
     });
     flags
         .chain(files)
-        .filter(|(url, _)| !placeholder::is_unknown(url))
+        .filter(|(url, _)| !placeholder::is_placeholder(url))
         .collect()
 }
 

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
 use seaworthy_engine::{Anchor, ObjectContext, SetContext};
-use seaworthy_model::{ObjectSet, Release, Workload, WorkloadRole, host_of};
+use seaworthy_model::{ChartRelease, ObjectSet, Workload, WorkloadRole, host_of};
 use seaworthy_yaml::Node;
 
 use super::corefile::blocks;
@@ -21,7 +21,7 @@ pub(crate) fn check(context: &SetContext) {
         return;
     }
     for &index in &servers {
-        let release = Release::of(&context.objects[index]).filter(|release| release.is_whole);
+        let release = ChartRelease::of(&context.objects[index]).filter(|release| release.is_whole);
         if let Some((release, values)) = release.and_then(|it| Some((it.clone(), it.values?))) {
             check_release(context, index, &release, values);
         }
@@ -36,7 +36,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Checks the values of the CoreDNS chart: <https://github.com/coredns/helm/blob/master/charts/coredns/values.yaml>.
-fn check_release(context: &SetContext, index: usize, release: &Release, values: Node) {
+fn check_release(context: &SetContext, index: usize, release: &ChartRelease, values: Node) {
     let is = |pointer: &str, wanted: &str| {
         let value = release.value(pointer);
         value.is_some_and(|value| value.text() == wanted)

@@ -3,15 +3,15 @@
 use seaworthy_base::value::Cidr;
 use seaworthy_engine::SetContext;
 
-use super::ranges::Use::{Dns, LoadBalancer, Nodes, Plugin, Pods, Proxy, Services};
-use super::ranges::{Range, Use, of_set};
+use super::ranges::RangePurpose::{Dns, LoadBalancer, Nodes, Plugin, Pods, Proxy, Services};
+use super::ranges::{AddressRange, RangePurpose, address_ranges};
 
 /// Maximum number of ranges per use. More occur only in hostile input or multi-cluster sets.
 const MAX_ITEMS: usize = 16;
 
 pub(crate) fn check(context: &SetContext) {
-    let ranges = of_set(context);
-    let of = |used_for: Use| -> Vec<&Range<'_>> {
+    let ranges = address_ranges(context);
+    let of = |used_for: RangePurpose| -> Vec<&AddressRange<'_>> {
         ranges
             .iter()
             .filter(|range| range.used_for == used_for)
@@ -22,7 +22,7 @@ pub(crate) fn check(context: &SetContext) {
     if is_ambiguous(&pods) || is_ambiguous(&services) || ranges.len() > 8 * MAX_ITEMS {
         return;
     }
-    let report = |one: &Range, other: &Range, case: &str, message: &str| {
+    let report = |one: &AddressRange, other: &AddressRange, case: &str, message: &str| {
         let message = format!("{message}: `{}` and `{}`", one.text, other.text);
         context
             .report(one.spot, message)
@@ -68,7 +68,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Whether one use has different ranges of the same address family.
-fn is_ambiguous(ranges: &[&Range]) -> bool {
+fn is_ambiguous(ranges: &[&AddressRange]) -> bool {
     let mut pairs = ranges.iter().zip(ranges.iter().skip(1));
     pairs.any(|(one, other)| one.cidr.is_same_family(&other.cidr) && one.cidr != other.cidr)
         || ranges.len() > MAX_ITEMS

@@ -32,7 +32,7 @@ pub(crate) fn check(context: &SetContext) {
         let settings = ["tls-cipher-suites", "cipher-suites"];
         let setting = settings.iter().find_map(|name| component.setting(name));
         for suite in setting.into_iter().flat_map(Setting::items).take(MAX_ITEMS) {
-            if !STRONG.contains(&suite) && !placeholder::is_unknown(suite) {
+            if !STRONG.contains(&suite) && !placeholder::is_placeholder(suite) {
                 let name = component.program.name();
                 let message = if suite.starts_with("TLS_") {
                     format!("`{name}` allows the weak cipher suite `{suite}`")

@@ -4,7 +4,7 @@ use seaworthy_base::finding::Severity;
 use seaworthy_engine::{Anchor, SetContext};
 use seaworthy_model::ClusterRole;
 
-use super::members::{Members, Unit, control_planes, workers};
+use super::members::{MemberRole, Members, control_planes, workers};
 
 /// Above this count, additional members only slow down writes.
 const MAX_MEMBERS: u64 = 7;
@@ -23,8 +23,8 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         }
         let unit = match members.unit {
-            Unit::ControlPlane | Unit::ApiServer => "control plane",
-            Unit::Etcd => "etcd",
+            MemberRole::ControlPlane | MemberRole::ApiServer => "control plane",
+            MemberRole::Etcd => "etcd",
         };
         let subject = match object.map(|index| &*context.objects[index].name) {
             None | Some("") => unit.to_owned(),
@@ -57,7 +57,7 @@ fn verdict(
                 format!("{subject} has only one member, so one failure stops it"),
             )
         }
-        _ if members.unit == Unit::ApiServer => return None,
+        _ if members.unit == MemberRole::ApiServer => return None,
         2 => (
             "two",
             Severity::Error,

@@ -6,7 +6,7 @@ use seaworthy_engine::{Anchor, SetContext};
 use seaworthy_model::{Object, ObjectSet};
 use seaworthy_yaml::Node;
 
-use super::corefile::{Block, blocks};
+use super::corefile::{ServerBlock, blocks};
 
 /// The plugins that cluster DNS needs, as in kubeadm and the CoreDNS chart.
 const WANTED: [&str; 6] = ["errors", "health", "ready", "cache", "loop", "reload"];
@@ -34,7 +34,7 @@ pub(super) fn is_of_cluster_dns(map: &Object) -> bool {
 
 fn evaluate<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
     let text = value.text();
-    if placeholder::is_unknown(&text) {
+    if placeholder::is_placeholder(&text) {
         return;
     }
     let add = |case: &'static str, span: Span, message: String| {
@@ -109,7 +109,7 @@ fn dns_address(set: &ObjectSet) -> Option<String> {
     (address != "None").then(|| address.into_owned())
 }
 
-impl Block<'_> {
+impl ServerBlock<'_> {
     fn has(&self, name: &str) -> bool {
         self.plugins.iter().any(|plugin| plugin.name == name)
     }

@@ -4,7 +4,7 @@ use seaworthy_base::span::Span;
 
 /// One server: its zones, and its plugins in order.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Block<'c> {
+pub(super) struct ServerBlock<'c> {
     pub(super) zones: Vec<&'c str>,
     /// The first of its zones, in the text.
     pub(super) span: Span,
@@ -21,8 +21,8 @@ pub(super) struct Plugin<'c> {
 }
 
 /// Returns the server blocks of a Corefile, without snippets (`(name) { … }`).
-pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
-    let mut found: Vec<Block<'_>> = Vec::new();
+pub(super) fn blocks(text: &str) -> Vec<ServerBlock<'_>> {
+    let mut found: Vec<ServerBlock<'_>> = Vec::new();
     let (mut depth, mut is_snippet, mut at) = (0_usize, false, 0);
     for line in text.split_inclusive('\n') {
         let start = at + (line.len() - line.trim_start().len());
@@ -38,7 +38,7 @@ pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
                 (0, true) => {
                     is_snippet = first.starts_with('(');
                     if !is_snippet {
-                        found.push(Block {
+                        found.push(ServerBlock {
                             zones: words.clone(),
                             span,
                             plugins: Vec::new(),

@@ -12,7 +12,7 @@ pub(crate) fn check(context: &SetContext) {
     };
     let mut servers = FxHashMap::default();
     for (server, authority) in of(Program::ApiServer, "client-ca-file") {
-        if !authority.is_unknown() {
+        if !authority.is_placeholder() {
             servers
                 .entry(&*authority.value)
                 .or_insert((server, authority));
@@ -23,7 +23,7 @@ pub(crate) fn check(context: &SetContext) {
             let value = &trusted.value;
             let message = format!("`etcd` trusts the API server's client CA `{value}`");
             let violation = context.report_in(etcd, trusted, message);
-            let place = Site::in_component(server, Anchor::of_setting(authority));
+            let place = Site::in_component(server, Anchor::at_setting(authority));
             violation.label(place, "`kube-apiserver` trusts it here");
         }
     }

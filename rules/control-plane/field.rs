@@ -1,10 +1,10 @@
 //! Finds the fields of cluster definitions that a table lists.
 
-use seaworthy_model::{Object, every};
+use seaworthy_model::{Object, select_all};
 use seaworthy_yaml::Node;
 
 /// A field of one kind, and what it means to the rule.
-pub(super) struct Field<T> {
+pub(super) struct KindField<T> {
     pub(super) group: &'static str,
     pub(super) kind: &'static str,
     /// A JSON pointer, with `*` for every item.
@@ -12,12 +12,12 @@ pub(super) struct Field<T> {
     pub(super) meaning: T,
 }
 
-impl<T: Copy> Field<T> {
+impl<T: Copy> KindField<T> {
     /// Returns the listed fields that the object sets.
     pub(super) fn find<'t>(table: &[Self], object: &Object<'t>) -> Vec<(Node<'t>, T)> {
         let mut found = Vec::new();
         for row in table.iter().filter(|row| object.is(row.group, row.kind)) {
-            let nodes = every(object.root, row.pointer).into_iter();
+            let nodes = select_all(object.root, row.pointer).into_iter();
             found.extend(nodes.map(|node| (node, row.meaning)));
         }
         found

@@ -1,7 +1,7 @@
 //! Kubelets that evict too late, or not at all.
 
 use seaworthy_engine::{Anchor, SetContext};
-use seaworthy_model::{Component, Form, Pair, Program, Setting};
+use seaworthy_model::{Completeness, Component, Pair, Program, Setting};
 
 /// The kubelet's default signals. A custom list replaces all of them (pkg/kubelet/eviction/defaults_linux.go).
 const SIGNALS: [&str; 4] = [
@@ -25,7 +25,7 @@ pub(crate) fn check(context: &SetContext) {
 
 fn known<'c, 't>(kubelet: &'c Component<'t>, name: &str) -> Option<&'c Setting<'t>> {
     let setting = kubelet.setting(name)?;
-    (!setting.is_unknown() && !setting.pairs().is_empty()).then_some(setting)
+    (!setting.is_placeholder() && !setting.pairs().is_empty()).then_some(setting)
 }
 
 fn partial(context: &SetContext, kubelet: &Component, hard: &Setting) {
@@ -64,7 +64,7 @@ fn disabled<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>, hard: &Se
         names.join(", ")
     );
     let node = hard.node.get(&first.name).filter(|_| hard.span.is_none());
-    let place = node.map_or_else(|| Anchor::of_setting(hard), Anchor::Value);
+    let place = node.map_or_else(|| Anchor::at_setting(hard), Anchor::Value);
     context.report_in(kubelet, place, message).case("disabled");
     true
 }
@@ -95,7 +95,9 @@ fn images<'t>(
 fn soft(context: &SetContext, kubelet: &Component) -> Option<()> {
     let soft = known(kubelet, "eviction-soft")?;
     let grace = kubelet.setting("eviction-soft-grace-period");
-    if kubelet.form == Form::Addition && grace.is_none() || grace.is_some_and(Setting::is_unknown) {
+    if kubelet.form == Completeness::Addition && grace.is_none()
+        || grace.is_some_and(Setting::is_placeholder)
+    {
         return None;
     }
     let periods = grace.map(Setting::pairs).unwrap_or_default();
@@ -105,7 +107,7 @@ fn soft(context: &SetContext, kubelet: &Component) -> Option<()> {
             let message =
                 format!("`kubelet` cannot start: soft threshold `{name}` has no grace period");
             let node = soft.node.get(&pair.name).filter(|_| soft.span.is_none());
-            let place = node.map_or_else(|| Anchor::of_setting(soft), Anchor::Value);
+            let place = node.map_or_else(|| Anchor::at_setting(soft), Anchor::Value);
             context
                 .report_in(kubelet, place, message)
                 .case("grace-period");

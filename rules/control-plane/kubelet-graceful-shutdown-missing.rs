@@ -2,7 +2,7 @@
 
 use seaworthy_base::value::duration;
 use seaworthy_engine::{Anchor, SetContext};
-use seaworthy_model::{Component, Form, Program, Setting};
+use seaworthy_model::{Completeness, Component, Program, Setting};
 
 const NO_PERIOD: &str = "`kubelet` has no shutdown grace period, so a reboot kills its pods";
 
@@ -39,7 +39,7 @@ fn find_problem<'t>(
             Some(("inconsistent", critical.into(), message))
         }
         (Some(period), _) if whole == 0.0 => Some(("missing", period.into(), NO_PERIOD.into())),
-        (None, _) if by_priority.is_none() && kubelet.form == Form::File => {
+        (None, _) if by_priority.is_none() && kubelet.form == Completeness::File => {
             let place = Anchor::missing(kubelet.place, "shutdownGracePeriod");
             Some(("missing", place, NO_PERIOD.into()))
         }

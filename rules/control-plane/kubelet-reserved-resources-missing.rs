@@ -1,13 +1,13 @@
 //! Kubelets that reserve no resources for system daemons.
 
 use seaworthy_engine::{Anchor, SetContext};
-use seaworthy_model::{Component, Form, ObjectSet, Program};
+use seaworthy_model::{Completeness, Component, ObjectSet, Program};
 
 pub(crate) fn check(context: &SetContext) {
     let components = context.components().iter();
     let kubelets: Vec<_> = components
         .filter(|component| {
-            component.program == Program::Kubelet && component.form != Form::CommandLine
+            component.program == Program::Kubelet && component.form != Completeness::CommandLine
         })
         .collect();
     for kubelet in &kubelets {
@@ -32,7 +32,7 @@ pub(crate) fn check(context: &SetContext) {
         } else {
             "`kubelet` reserves no resources for system daemons"
         };
-        let is_definite = kubelet.form == Form::File || is_kops(context, kubelet);
+        let is_definite = kubelet.form == Completeness::File || is_kops(context, kubelet);
         context
             .report_in(kubelet, place, message)
             .case("absent")
@@ -46,7 +46,7 @@ fn reserves(kubelet: &Component, resource: &str) -> bool {
     let settings = names.iter().filter_map(|name| kubelet.setting(name));
     settings
         .flat_map(|setting| {
-            if setting.is_unknown() {
+            if setting.is_placeholder() {
                 Vec::new()
             } else {
                 setting.pairs()
@@ -56,7 +56,7 @@ fn reserves(kubelet: &Component, resource: &str) -> bool {
         || names
             .iter()
             .filter_map(|name| kubelet.setting(name))
-            .any(|setting| setting.is_unknown())
+            .any(|setting| setting.is_placeholder())
 }
 
 fn is_kops(set: &ObjectSet, kubelet: &Component) -> bool {
@@ -80,7 +80,7 @@ fn cgroup(context: &SetContext, kubelet: &Component) -> Option<()> {
         ),
     ] {
         let is_enforced = enforced.items().any(|name| name == item);
-        if kubelet.form == Form::File && is_enforced && kubelet.setting(flag).is_none() {
+        if kubelet.form == Completeness::File && is_enforced && kubelet.setting(flag).is_none() {
             let message = format!("`kubelet` enforces `{item}` but has no `{field}`");
             context
                 .report_in(kubelet, Anchor::item_of(enforced, item), message)

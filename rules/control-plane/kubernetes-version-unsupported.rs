@@ -3,7 +3,7 @@
 use seaworthy_base::value::Date;
 use seaworthy_engine::SetContext;
 
-use super::versions::{Part, configured_versions, end_of_life};
+use super::versions::{VersionedPart, configured_versions, end_of_life};
 
 pub(crate) fn check(context: &SetContext) {
     let today = context.params.text("today").and_then(Date::parse);
@@ -14,8 +14,8 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         };
         let subject_text = match one.part {
-            Part::ControlPlane => "the cluster runs",
-            Part::Nodes => "the nodes run",
+            VersionedPart::ControlPlane => "the cluster runs",
+            VersionedPart::Nodes => "the nodes run",
         };
         let version = &one.version;
         let message = format!("{subject_text} Kubernetes `{version}`, unsupported since {day}");

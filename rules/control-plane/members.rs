@@ -7,7 +7,7 @@ use seaworthy_yaml::Node;
 
 /// The role of a group of members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unit {
+pub enum MemberRole {
     /// API servers, each with its etcd.
     ControlPlane,
     /// API servers without etcd, which need no quorum.
@@ -20,7 +20,7 @@ pub enum Unit {
 #[derive(Debug)]
 pub struct Members<'t> {
     /// What is counted.
-    pub unit: Unit,
+    pub unit: MemberRole,
     /// How many there are.
     pub count: u64,
     /// Where the number is written.
@@ -39,16 +39,16 @@ const CONTROL_PLANES: &[&str] = &[
 pub fn control_planes<'t>(set: &ObjectSet<'t>) -> Vec<Members<'t>> {
     let mut found = Vec::new();
     for (index, object) in set.indexed() {
-        of_object(index, object, &mut found);
+        add_object_members(index, object, &mut found);
     }
     kops(set, &mut found);
     for (source, root) in set.plain_documents() {
-        of_document(source, root, &mut found);
+        add_document_members(source, root, &mut found);
     }
     found
 }
 
-fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>) {
+fn add_object_members<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>) {
     let root = object.root;
     let mut add = |unit, count: Option<u64>, mark| {
         found.extend(count.map(|count| Members {
@@ -75,7 +75,7 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>
         ("cluster.x-k8s.io", "Cluster") => {
             if let Some(replicas) = root.at("/spec/topology/controlPlane/replicas") {
                 add(
-                    Unit::ControlPlane,
+                    MemberRole::ControlPlane,
                     number(replicas),
                     Anchor::Value(replicas),
                 );
@@ -87,7 +87,7 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>
                 add(unit(etcd.is_some()), number(count), Anchor::Value(count));
             }
             if let Some(count) = etcd {
-                add(Unit::Etcd, number(count), Anchor::Value(count));
+                add(MemberRole::Etcd, number(count), Anchor::Value(count));
             }
         }
         ("provisioning.cattle.io", "Cluster") => {
@@ -98,7 +98,7 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>
                 );
                 add(unit(etcd != control), control, Anchor::Key(pools));
                 if etcd != control {
-                    add(Unit::Etcd, etcd, Anchor::Key(pools));
+                    add(MemberRole::Etcd, etcd, Anchor::Key(pools));
                 }
             }
         }
@@ -109,7 +109,7 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>
                         .is_some_and(|role| role.text().starts_with("controller"))
                 };
                 add(
-                    Unit::ControlPlane,
+                    MemberRole::ControlPlane,
                     Some(hosts.items().filter(is_controller).count() as u64),
                     Anchor::Key(hosts),
                 );
@@ -120,10 +120,10 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>
 }
 
 /// Returns the role of control-plane machines, which depends on whether etcd is external.
-fn unit(is_etcd_elsewhere: bool) -> Unit {
+fn unit(is_etcd_elsewhere: bool) -> MemberRole {
     match is_etcd_elsewhere {
-        true => Unit::ApiServer,
-        false => Unit::ControlPlane,
+        true => MemberRole::ApiServer,
+        false => MemberRole::ControlPlane,
     }
 }
 
@@ -153,7 +153,7 @@ fn kops<'t>(set: &ObjectSet<'t>, found: &mut Vec<Members<'t>>) {
                 .or_else(|| cluster.get("members"))
         });
         found.extend(members.map(|members| Members {
-            unit: Unit::Etcd,
+            unit: MemberRole::Etcd,
             count: members.items().count() as u64,
             spot: Site::new(object.source, Some(index), Anchor::Key(members)),
         }));
@@ -161,7 +161,7 @@ fn kops<'t>(set: &ObjectSet<'t>, found: &mut Vec<Members<'t>>) {
 }
 
 /// `cluster.yml` of RKE1, a configuration of talhelper, an inventory of kubespray.
-fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Members<'t>>) {
+fn add_document_members<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Members<'t>>) {
     let mut add = |unit, count: usize, node| {
         if count > 0 {
             found.push(Members {
@@ -178,7 +178,7 @@ fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Members<'t>
         };
         if root.get("services").is_some() || root.get("cluster_name").is_some() {
             add(
-                Unit::ControlPlane,
+                MemberRole::ControlPlane,
                 nodes
                     .items()
                     .filter(|node| has_role(*node, "controlplane"))
@@ -189,7 +189,7 @@ fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Members<'t>
         if root.get("talosVersion").is_some() || root.get("clusterName").is_some() {
             let is_control = |node: &Node| node.is_true("controlPlane");
             add(
-                Unit::ControlPlane,
+                MemberRole::ControlPlane,
                 nodes.items().filter(is_control).count(),
                 nodes,
             );
@@ -199,7 +199,7 @@ fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Members<'t>
         let etcd = inventory.etcd();
         let groups = [
             (unit(etcd.is_some()), inventory.control_plane()),
-            (Unit::Etcd, etcd),
+            (MemberRole::Etcd, etcd),
         ];
         for (unit, machines) in groups {
             if let Some(machines) = machines {

@@ -60,6 +60,6 @@ pub(super) mod sandbox_runtime_incomplete;
 #[path = "version-skew-unsupported.rs"]
 pub(super) mod version_skew_unsupported;
 
-pub use members::{Unit, control_planes};
+pub use members::{MemberRole, control_planes};
 pub(crate) use taints::{Taint, taints};
 pub use versions::configured_versions;

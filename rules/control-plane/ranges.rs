@@ -6,11 +6,11 @@ use seaworthy_engine::{Anchor, Site};
 use seaworthy_model::{Object, ObjectSet, Program};
 use seaworthy_yaml::{Kind, Node, Tree};
 
-use super::field::Field;
+use super::field::KindField;
 
 /// The purpose of a range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Use {
+pub(super) enum RangePurpose {
     /// Pods, according to the cluster definition.
     Pods,
     /// Services, according to the cluster definition.
@@ -29,32 +29,32 @@ pub(super) enum Use {
 
 /// A range and its location.
 #[derive(Debug)]
-pub(super) struct Range<'t> {
-    pub(super) used_for: Use,
+pub(super) struct AddressRange<'t> {
+    pub(super) used_for: RangePurpose,
     pub(super) cidr: Cidr,
     pub(super) text: String,
     pub(super) spot: Site<'t>,
 }
 
 /// Group, kind, pointer and use of fields that hold ranges.
-const FIELDS: &[Field<Use>] = table!("cluster-ranges");
+const FIELDS: &[KindField<RangePurpose>] = table!("cluster-ranges");
 
 /// Fields of non-object documents: k3s, RKE2, Talos and kubespray variables.
-const DOCUMENT_FIELDS: &[(&str, Use)] = &[
-    ("/cluster-cidr", Use::Pods),
-    ("/service-cidr", Use::Services),
-    ("/cluster-dns", Use::Dns),
-    ("/kube_pods_subnet", Use::Pods),
-    ("/kube_service_addresses", Use::Services),
-    ("/cluster/network/podSubnets", Use::Pods),
-    ("/cluster/network/serviceSubnets", Use::Services),
+const DOCUMENT_FIELDS: &[(&str, RangePurpose)] = &[
+    ("/cluster-cidr", RangePurpose::Pods),
+    ("/service-cidr", RangePurpose::Services),
+    ("/cluster-dns", RangePurpose::Dns),
+    ("/kube_pods_subnet", RangePurpose::Pods),
+    ("/kube_service_addresses", RangePurpose::Services),
+    ("/cluster/network/podSubnets", RangePurpose::Pods),
+    ("/cluster/network/serviceSubnets", RangePurpose::Services),
 ];
 
 /// Every range of a set.
-pub(super) fn of_set<'t>(set: &ObjectSet<'t>) -> Vec<Range<'t>> {
+pub(super) fn address_ranges<'t>(set: &ObjectSet<'t>) -> Vec<AddressRange<'t>> {
     let mut found = Vec::new();
     for (index, object) in set.indexed() {
-        of_object(index, object, &mut found);
+        add_object_ranges(index, object, &mut found);
     }
     for (source, root) in set.plain_documents() {
         for (pointer, used_for) in DOCUMENT_FIELDS {
@@ -65,12 +65,12 @@ pub(super) fn of_set<'t>(set: &ObjectSet<'t>) -> Vec<Range<'t>> {
     }
     for component in set.components() {
         let (name, used_for) = match component.program {
-            Program::Kubelet => ("cluster-dns", Use::Dns),
-            Program::KubeProxy => ("cluster-cidr", Use::Proxy),
+            Program::Kubelet => ("cluster-dns", RangePurpose::Dns),
+            Program::KubeProxy => ("cluster-cidr", RangePurpose::Proxy),
             _ => continue,
         };
         if let Some(setting) = component.setting(name) {
-            let spot = Site::in_component(component, Anchor::of_setting(setting));
+            let spot = Site::in_component(component, Anchor::at_setting(setting));
             for item in setting.items() {
                 push(used_for, item, spot, &mut found);
             }
@@ -79,9 +79,9 @@ pub(super) fn of_set<'t>(set: &ObjectSet<'t>) -> Vec<Range<'t>> {
     found
 }
 
-fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Range<'t>>) {
+fn add_object_ranges<'t>(index: usize, object: &Object<'t>, found: &mut Vec<AddressRange<'t>>) {
     let at = (object.source, Some(index));
-    for (node, used_for) in Field::find(FIELDS, object) {
+    for (node, used_for) in KindField::find(FIELDS, object) {
         add(used_for, node, at, found);
     }
     if object.is("", "ConfigMap")
@@ -95,23 +95,23 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Range<'t>>) 
 fn flannel<'t>(
     value: Node<'t>,
     (source, object): (SourceId, Option<usize>),
-    found: &mut Vec<Range<'t>>,
+    found: &mut Vec<AddressRange<'t>>,
 ) {
     let text = value.text();
     let tree = Tree::from_yaml(&text);
     let root = tree.root();
     if let Some(network) = root.and_then(|root| root.get("Network")) {
         let spot = Site::new(source, object, Anchor::within(value, &text, network.span()));
-        push(Use::Plugin, &network.text(), spot, found);
+        push(RangePurpose::Plugin, &network.text(), spot, found);
     }
 }
 
 /// Adds a range, a list of ranges, or a text of ranges with commas.
 fn add<'t>(
-    used_for: Use,
+    used_for: RangePurpose,
     node: Node<'t>,
     (source, object): (SourceId, Option<usize>),
-    found: &mut Vec<Range<'t>>,
+    found: &mut Vec<AddressRange<'t>>,
 ) {
     if node.kind() == Kind::Sequence {
         for item in node.items() {
@@ -125,13 +125,13 @@ fn add<'t>(
     }
 }
 
-fn push<'t>(used_for: Use, text: &str, spot: Site<'t>, found: &mut Vec<Range<'t>>) {
+fn push<'t>(used_for: RangePurpose, text: &str, spot: Site<'t>, found: &mut Vec<AddressRange<'t>>) {
     // A MetalLB pool can be `first-last`. Only the first address is compared.
     let first = text.split('-').next().unwrap_or(text);
-    if placeholder::is_unknown(text) {
+    if placeholder::is_placeholder(text) {
         return;
     }
-    found.extend(Cidr::parse(first).map(|cidr| Range {
+    found.extend(Cidr::parse(first).map(|cidr| AddressRange {
         used_for,
         cidr,
         text: text.to_owned(),

@@ -4,10 +4,10 @@ use std::borrow::Cow;
 
 use seaworthy_base::span::SourceId;
 use seaworthy_engine::{Anchor, Site};
-use seaworthy_model::{ObjectSet, every};
+use seaworthy_model::{ObjectSet, select_all};
 use seaworthy_yaml::{Kind, Node};
 
-use super::field::Field;
+use super::field::KindField;
 
 /// A taint and its location.
 #[derive(Clone, Debug)]
@@ -25,7 +25,7 @@ pub(crate) struct Taint<'t> {
 /// <https://karpenter.sh/docs/concepts/nodepools/>, <https://eksctl.io/usage/schema/>,
 /// <https://anywhere.eks.amazonaws.com/docs/getting-started/optional/taints/>,
 /// <https://ranchermanager.docs.rancher.com/reference-guides/cluster-configuration/rancher-server-configuration/rke2-cluster-configuration>.
-const LISTS: &[Field<Option<()>>] = table!("node-taints");
+const LISTS: &[KindField<Option<()>>] = table!("node-taints");
 
 /// Taint lists in non-object documents: k3s, RKE2, Talos, talhelper and kubespray variables.
 const PLAIN: &[&str] = &[
@@ -40,12 +40,14 @@ const PLAIN: &[&str] = &[
 pub(crate) fn taints<'t>(set: &ObjectSet<'t>) -> Vec<Taint<'t>> {
     let objects = set.indexed();
     let of_objects = objects.flat_map(|(index, object)| {
-        let listed = Field::find(LISTS, object).into_iter();
+        let listed = KindField::find(LISTS, object).into_iter();
         listed.filter_map(move |(node, _)| Taint::read(node, object.source, Some(index)))
     });
     let documents = set.plain_documents();
     let of_documents = documents.flat_map(|(source, root)| {
-        let listed = PLAIN.iter().flat_map(move |pointer| every(root, pointer));
+        let listed = PLAIN
+            .iter()
+            .flat_map(move |pointer| select_all(root, pointer));
         listed.filter_map(move |node| Taint::read(node, source, None))
     });
     of_objects.chain(of_documents).collect()

@@ -6,7 +6,7 @@ use rustc_hash::FxHashMap;
 use seaworthy_base::span::SourceId;
 use seaworthy_engine::SetContext;
 
-use super::versions::{ConfiguredVersion, Part, configured_versions, of_groups};
+use super::versions::{ConfiguredVersion, VersionedPart, configured_versions, group_versions};
 
 /// Returns how many minor versions a kubelet can lag: three since Kubernetes 1.28 (KEP-3935), two before.
 fn max_skew(control_plane: u16) -> u16 {
@@ -16,15 +16,18 @@ fn max_skew(control_plane: u16) -> u16 {
 pub(crate) fn check(context: &SetContext) {
     let all = configured_versions(context);
     let mut planes = FxHashMap::default();
-    for plane in all.iter().filter(|one| one.part == Part::ControlPlane) {
+    for plane in all
+        .iter()
+        .filter(|one| one.part == VersionedPart::ControlPlane)
+    {
         planes.entry(cluster_key(plane)).or_insert(plane);
     }
-    for nodes in all.iter().filter(|one| one.part == Part::Nodes) {
+    for nodes in all.iter().filter(|one| one.part == VersionedPart::Nodes) {
         if let Some(plane) = planes.get(&cluster_key(nodes)) {
             evaluate(context, plane, nodes);
         }
     }
-    for (plane, nodes) in of_groups(context) {
+    for (plane, nodes) in group_versions(context) {
         evaluate(context, &plane, &nodes);
     }
 }

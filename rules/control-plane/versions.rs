@@ -6,10 +6,10 @@ use rustc_hash::FxHashMap;
 use seaworthy_base::span::SourceId;
 use seaworthy_base::value::{Date, ImageReference, Version};
 use seaworthy_engine::Site;
-use seaworthy_model::{Object, ObjectSet, every};
+use seaworthy_model::{Object, ObjectSet, select_all};
 use seaworthy_yaml::Node;
 
-use super::field::Field;
+use super::field::KindField;
 
 /// A configured Kubernetes version.
 #[derive(Clone, Debug)]
@@ -17,7 +17,7 @@ pub struct ConfiguredVersion<'t> {
     /// The version of Kubernetes.
     pub version: Version,
     /// The part that runs it.
-    pub(super) part: Part,
+    pub(super) part: VersionedPart,
     /// The cluster's name, if the set can contain several.
     pub(super) cluster: Option<Cow<'t, str>>,
     /// Where it is written.
@@ -26,7 +26,7 @@ pub struct ConfiguredVersion<'t> {
 
 /// A part of a cluster that has its own version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Part {
+pub(crate) enum VersionedPart {
     ControlPlane,
     Nodes,
 }
@@ -39,23 +39,29 @@ pub(super) fn end_of_life(version: Version) -> Option<(&'static str, Date)> {
 }
 
 /// The version fields of kops, kubeadm, Cluster API and its providers, Rancher and k0s.
-const PLACES: &[Field<Part>] = table!("cluster-versions");
+const PLACES: &[KindField<VersionedPart>] = table!("cluster-versions");
 
 /// Returns every configured version, in set order.
 pub fn configured_versions<'t>(set: &ObjectSet<'t>) -> Vec<ConfiguredVersion<'t>> {
     let mut found = Vec::new();
     let planes = planes(set);
     for (index, object) in set.indexed() {
-        for (node, part) in Field::find(PLACES, object) {
+        for (node, part) in KindField::find(PLACES, object) {
             let cluster = cluster_of(&planes, object);
-            found.extend(of_text(node, part, cluster, object.source, Some(index)));
+            found.extend(text_version(
+                node,
+                part,
+                cluster,
+                object.source,
+                Some(index),
+            ));
         }
         if object.is("upgrade.cattle.io", "Plan") {
-            found.extend(of_plan(object, index));
+            found.extend(plan_version(object, index));
         }
     }
     for (source, root) in set.plain_documents() {
-        of_document(source, root, &mut found);
+        add_document_versions(source, root, &mut found);
     }
     found
 }
@@ -94,39 +100,55 @@ fn cluster_of<'t>(planes: &ControlPlaneClusters<'t>, object: &Object<'t>) -> Opt
 }
 
 /// Plans of the upgrade controller of k3s and RKE2: <https://docs.k3s.io/upgrades/automated>.
-fn of_plan<'t>(object: &Object<'t>, index: usize) -> Option<ConfiguredVersion<'t>> {
+fn plan_version<'t>(object: &Object<'t>, index: usize) -> Option<ConfiguredVersion<'t>> {
     let image = object.root.at("/spec/upgrade/image")?.text();
     let is_kubernetes = image.contains("k3s-upgrade") || image.contains("rke2-upgrade");
     let node = object.root.at("/spec/version").filter(|_| is_kubernetes)?;
     // A plan selects its nodes by label, so their role is unknown.
-    of_text(node, Part::ControlPlane, None, object.source, Some(index))
+    text_version(
+        node,
+        VersionedPart::ControlPlane,
+        None,
+        object.source,
+        Some(index),
+    )
 }
 
 /// Reads the versions in Talos images, talhelper configuration and kubespray variables.
-fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<ConfiguredVersion<'t>>) {
+fn add_document_versions<'t>(
+    source: SourceId,
+    root: Node<'t>,
+    found: &mut Vec<ConfiguredVersion<'t>>,
+) {
     let is_talos = root.get("machine").is_some() && root.has_text("version", "v1alpha1");
     if is_talos {
         let images = [
-            ("/cluster/apiServer/image", Part::ControlPlane),
-            ("/machine/kubelet/image", Part::Nodes),
+            ("/cluster/apiServer/image", VersionedPart::ControlPlane),
+            ("/machine/kubelet/image", VersionedPart::Nodes),
         ];
         for (pointer, part) in images {
             found.extend(
                 root.at(pointer)
-                    .and_then(|node| of_image(node, part, source)),
+                    .and_then(|node| image_version(node, part, source)),
             );
         }
     }
     let is_talhelper = root.get("clusterName").is_some() && root.get("nodes").is_some();
     let node = root.get("kubernetesVersion").filter(|_| is_talhelper);
     if let Some(node) = node.or_else(|| root.get("kube_version")) {
-        found.extend(of_text(node, Part::ControlPlane, None, source, None));
+        found.extend(text_version(
+            node,
+            VersionedPart::ControlPlane,
+            None,
+            source,
+            None,
+        ));
     }
 }
 
-fn of_text<'t>(
+fn text_version<'t>(
     node: Node<'t>,
-    part: Part,
+    part: VersionedPart,
     cluster: Option<Cow<'t, str>>,
     source: SourceId,
     object: Option<usize>,
@@ -141,7 +163,11 @@ fn of_text<'t>(
 }
 
 /// `ghcr.io/siderolabs/kubelet:v1.34.1`.
-fn of_image<'t>(node: Node<'t>, part: Part, source: SourceId) -> Option<ConfiguredVersion<'t>> {
+fn image_version<'t>(
+    node: Node<'t>,
+    part: VersionedPart,
+    source: SourceId,
+) -> Option<ConfiguredVersion<'t>> {
     let text = node.text();
     let version = version(ImageReference::parse(&text)?.tag?)?;
     Some(ConfiguredVersion {
@@ -162,7 +188,7 @@ fn version(text: &str) -> Option<Version> {
 }
 
 /// The versions of nodes in one definition that has both: eksctl's node groups.
-pub(super) fn of_groups<'t>(
+pub(super) fn group_versions<'t>(
     set: &ObjectSet<'t>,
 ) -> Vec<(ConfiguredVersion<'t>, ConfiguredVersion<'t>)> {
     let mut found = Vec::new();
@@ -170,14 +196,14 @@ pub(super) fn of_groups<'t>(
         if !object.is("eksctl.io", "ClusterConfig") {
             continue;
         }
-        let at = |node, part| of_text(node, part, None, object.source, Some(index));
+        let at = |node, part| text_version(node, part, None, object.source, Some(index));
         let main = object.root.at("/metadata/version");
-        let Some(main) = main.and_then(|node| at(node, Part::ControlPlane)) else {
+        let Some(main) = main.and_then(|node| at(node, VersionedPart::ControlPlane)) else {
             continue;
         };
         for list in ["/managedNodeGroups/*/version", "/nodeGroups/*/version"] {
-            let groups = every(object.root, list).into_iter();
-            let groups = groups.filter_map(|node| at(node, Part::Nodes));
+            let groups = select_all(object.root, list).into_iter();
+            let groups = groups.filter_map(|node| at(node, VersionedPart::Nodes));
             found.extend(groups.map(|group| (main.clone(), group)));
         }
     }

@@ -3,14 +3,14 @@
 use seaworthy_yaml::Node;
 
 /// A parsed command line.
-pub(super) enum Command<'t> {
+pub(super) enum CommandLine<'t> {
     /// A program and its arguments.
     Program(Vec<Node<'t>>),
     /// A script that is given to a shell.
     Script(Node<'t>),
 }
 
-impl<'t> Command<'t> {
+impl<'t> CommandLine<'t> {
     /// Parses a command line; `None` if it is empty.
     pub(super) fn of(words: Vec<Node<'t>>) -> Option<Self> {
         let first = words.first()?.text();
@@ -31,7 +31,7 @@ impl<'t> Command<'t> {
     }
 
     /// Returns the command that a container declares.
-    pub(super) fn of_container(container: Node<'t>) -> Option<Self> {
+    pub(super) fn from_container(container: Node<'t>) -> Option<Self> {
         let command = container.get("command")?;
         let args = container.items_at("args");
         Self::of(command.items().chain(args).collect())
@@ -47,7 +47,7 @@ pub(super) fn name(path: &str) -> &str {
 /// quotes and skips comments.
 pub(super) fn commands(script: &str) -> Vec<(&str, &str)> {
     let mut found = Vec::new();
-    let mut scan = Scan::default();
+    let mut scan = ScriptScanner::default();
     let mut start = 0;
     let bytes = script.as_bytes();
     let mut at = 0;
@@ -74,13 +74,13 @@ fn push<'s>(found: &mut Vec<(&'s str, &'s str)>, command: &'s str, separator: &'
 
 /// The state of the script scanner.
 #[derive(Default)]
-struct Scan {
+struct ScriptScanner {
     quote: Option<u8>,
     is_escaped: bool,
     is_comment: bool,
 }
 
-impl Scan {
+impl ScriptScanner {
     /// Returns the length in bytes of the separator at this position, or 0.
     fn separator(&mut self, bytes: &[u8], at: usize) -> usize {
         let byte = bytes[at];

@@ -5,7 +5,7 @@ use seaworthy_model::defaults;
 use seaworthy_yaml::Node;
 
 use super::command::{
-    Command, {self},
+    CommandLine, {self},
 };
 use crate::reliability::probe::PROBES;
 
@@ -37,7 +37,7 @@ pub(crate) fn check(context: &ContainerContext) {
 
 fn evaluate<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<()> {
     let words = probe.at("/exec/command")?;
-    let command = Command::of(words.items().collect())?;
+    let command = CommandLine::of(words.items().collect())?;
     let (period, timeout) = (defaults::PERIOD.of(probe)?, defaults::TIMEOUT.of(probe)?);
     let kind = probe.key_text().unwrap_or_default();
     let name = context.name();
@@ -73,10 +73,10 @@ fn evaluate<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<(
 }
 
 /// The large program that the command begins with.
-fn large_program(command: &Command) -> Option<String> {
+fn large_program(command: &CommandLine) -> Option<String> {
     let first = match command {
-        Command::Program(words) => words.first()?.text().into_owned(),
-        Command::Script(script) => {
+        CommandLine::Program(words) => words.first()?.text().into_owned(),
+        CommandLine::Script(script) => {
             let text = script.text();
             let commands = command::commands(&text);
             let words = commands.first()?.0.split_whitespace();
@@ -122,13 +122,13 @@ const SPECIAL: &[&str] = &[
 ];
 
 /// Whether the command only sends a request to the container itself.
-fn is_local_request(command: &Command) -> bool {
+fn is_local_request(command: &CommandLine) -> bool {
     let text = match command {
-        Command::Program(words) => {
+        CommandLine::Program(words) => {
             let words: Vec<_> = words.iter().map(|word| word.text()).collect();
             words.join(" ")
         }
-        Command::Script(script) => script.text().into_owned(),
+        CommandLine::Script(script) => script.text().into_owned(),
     };
     // Ignore discarded output and error handling.
     let text = text.replace("-o /dev/null", "").replace("-O /dev/null", "");

@@ -3,11 +3,11 @@
 use seaworthy_engine::ContainerContext;
 
 use super::command::{
-    Command, commands, {self},
+    CommandLine, commands, {self},
 };
 
 pub(crate) fn check(context: &ContainerContext) -> Option<()> {
-    let Some(Command::Script(script)) = Command::of_container(context.node) else {
+    let Some(CommandLine::Script(script)) = CommandLine::from_container(context.node) else {
         return None;
     };
     let text = script.text();

@@ -4,8 +4,8 @@ use std::borrow::Cow;
 
 use seaworthy_base::finding::Severity;
 use seaworthy_base::value::{ImageReference, path, placeholder};
-use seaworthy_engine::{Diagnostic, WorkloadContext};
-use seaworthy_model::{Container, Role, Workload};
+use seaworthy_engine::{ViolationBuilder, WorkloadContext};
+use seaworthy_model::{Container, ContainerKind, Workload};
 use seaworthy_yaml::Node;
 
 pub(crate) fn check(context: &WorkloadContext) {
@@ -53,7 +53,7 @@ fn reads_logs(container: Node) -> bool {
 }
 
 /// A configured log file.
-struct File<'t> {
+struct LogFile<'t> {
     node: Node<'t>,
     path: String,
 }
@@ -76,7 +76,7 @@ const BOTH: &[&str] = &["alsologtostderr", "also-log-to-stderr", "alsologtostdou
 /// Variables whose value is the file of a log: many programs, Spring Boot, Tomcat.
 const VARIABLES: &[&str] = &["CATALINA_OUT", "LOGGING_FILE_NAME", "LOG_FILE"];
 
-fn file(container: Node<'_>) -> Option<File<'_>> {
+fn file(container: Node<'_>) -> Option<LogFile<'_>> {
     let list = |name: &str| container.get(name).into_iter().flat_map(Node::items);
     let words: Vec<Node<'_>> = list("command").chain(list("args")).collect();
     let flag = |word: &str| {
@@ -112,14 +112,18 @@ fn file(container: Node<'_>) -> Option<File<'_>> {
 }
 
 /// Returns the path if it is a regular file, not a standard stream.
-fn file_at<'t>(node: Node<'t>, text: &str) -> Option<File<'t>> {
+fn file_at<'t>(node: Node<'t>, text: &str) -> Option<LogFile<'t>> {
     let path = path::clean(text);
     let is_stream = path.starts_with("/dev/") || path.starts_with("/proc/");
-    let is_file = text.starts_with('/') && !is_stream && !placeholder::is_unknown(text);
-    (is_file && !text.contains('$')).then_some(File { node, path })
+    let is_file = text.starts_with('/') && !is_stream && !placeholder::is_placeholder(text);
+    (is_file && !text.contains('$')).then_some(LogFile { node, path })
 }
 
-fn in_file<'c>(context: &'c WorkloadContext, container: Container, file: &File) -> Diagnostic<'c> {
+fn in_file<'c>(
+    context: &'c WorkloadContext,
+    container: Container,
+    file: &LogFile,
+) -> ViolationBuilder<'c> {
     let message = format!(
         "container `{}` logs to the file `{}`",
         container.name(),
@@ -151,8 +155,8 @@ fn reader<'t>(
     };
     let volume = mounts(writer.node).find(holds)?.get("name")?.text();
     let others = workload.pod.containers();
-    let mut others =
-        others.filter(|other| other.node.id() != writer.node.id() && other.role != Role::Init);
+    let mut others = others
+        .filter(|other| other.node.id() != writer.node.id() && other.kind != ContainerKind::Init);
     others.find_map(|other| {
         let name = |mount: &Node<'t>| mount.get("name").filter(|name| name.text() == volume);
         let mount = mounts(other.node).find_map(|mount| name(&mount))?;
@@ -161,7 +165,7 @@ fn reader<'t>(
 }
 
 /// Reports a writable mount of the node's log directory.
-fn on_node<'c>(context: &'c WorkloadContext, container: Container) -> Option<Diagnostic<'c>> {
+fn on_node<'c>(context: &'c WorkloadContext, container: Container) -> Option<ViolationBuilder<'c>> {
     let is_read_only = |mount: &Node| mount.is_true("readOnly");
     mounts(container.node).find_map(|mount| {
         let name = mount.get("name")?.text();

@@ -1,7 +1,7 @@
 //! `subPath` mounts of ConfigMaps and Secrets, which are never updated.
 
 use seaworthy_base::value::placeholder;
-use seaworthy_engine::{Diagnostic, WorkloadContext};
+use seaworthy_engine::{ViolationBuilder, WorkloadContext};
 use seaworthy_model::Container;
 use seaworthy_yaml::Node;
 
@@ -32,7 +32,7 @@ fn evaluate<'c>(
     context: &'c WorkloadContext,
     container: Container,
     mount: Node,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let part = mount.get("subPath").or_else(|| mount.get("subPathExpr"))?;
     let name = mount.get("name")?.text();
     let volume = context.pod.volume(&name)?;
@@ -40,7 +40,7 @@ fn evaluate<'c>(
     let source_name = source.text();
     let namespace = context.object.namespace.as_deref();
     if part.text().is_empty()
-        || placeholder::is_unknown(&source_name)
+        || placeholder::is_placeholder(&source_name)
         || is_fixed(context, kind, namespace, &source_name)
     {
         return None;

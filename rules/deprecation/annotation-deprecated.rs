@@ -14,11 +14,11 @@ pub(crate) fn check(context: &ObjectContext) {
         check_annotation(context, annotation);
     }
     let labels = node_labels(context);
-    let names: Vec<_> = labels.iter().filter_map(Label::name).collect();
+    let names: Vec<_> = labels.iter().filter_map(NodeLabelUse::name).collect();
     // Next to the new label, the old one supports older clusters.
     let is_alone = |row: &Retired| !names.iter().any(|name| name == row.instead);
     for label in labels.iter() {
-        of_label(context, label, is_alone);
+        check_label(context, label, is_alone);
     }
 }
 
@@ -82,12 +82,12 @@ fn has_profile(context: &ObjectContext, field: &str) -> bool {
 }
 
 /// A use of a node label: as a mapping key, or as the value of `key` or `topologyKey`.
-enum Label<'t> {
+enum NodeLabelUse<'t> {
     Key(Node<'t>),
     Value(Node<'t>),
 }
 
-impl<'t> Label<'t> {
+impl<'t> NodeLabelUse<'t> {
     fn name(&self) -> Option<Cow<'t, str>> {
         match self {
             Self::Key(node) => node.key_text(),
@@ -97,17 +97,17 @@ impl<'t> Label<'t> {
 }
 
 /// Returns the labels that select or group nodes. Skips tolerations, which are harmless when unused.
-fn node_labels<'t>(context: &ObjectContext<'_, 't>) -> Vec<Label<'t>> {
+fn node_labels<'t>(context: &ObjectContext<'_, 't>) -> Vec<NodeLabelUse<'t>> {
     let mut labels = Vec::new();
     if let Some(workload) = context.as_workload() {
         let spec = workload.pod.spec;
         let selector = spec.entries_at("nodeSelector");
-        labels.extend(selector.map(Label::Key));
+        labels.extend(selector.map(NodeLabelUse::Key));
         let constraints = spec.items_at("topologySpreadConstraints");
         labels.extend(
             constraints
                 .filter_map(|one| one.get("topologyKey"))
-                .map(Label::Value),
+                .map(NodeLabelUse::Value),
         );
         let node_affinity = spec.at("/affinity/nodeAffinity");
         labels.extend(node_affinity.into_iter().flat_map(keys_of_terms));
@@ -124,7 +124,7 @@ fn node_labels<'t>(context: &ObjectContext<'_, 't>) -> Vec<Label<'t>> {
     labels
 }
 
-fn keys_of_terms<'t>(affinity: Node<'t>) -> Vec<Label<'t>> {
+fn keys_of_terms<'t>(affinity: Node<'t>) -> Vec<NodeLabelUse<'t>> {
     let required = affinity.at("/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms");
     let preferred = affinity.items_at("preferredDuringSchedulingIgnoredDuringExecution");
     let terms = required.into_iter().flat_map(Node::items);
@@ -132,22 +132,22 @@ fn keys_of_terms<'t>(affinity: Node<'t>) -> Vec<Label<'t>> {
     terms.flat_map(expressions).collect()
 }
 
-fn expressions<'t>(term: Node<'t>) -> Vec<Label<'t>> {
+fn expressions<'t>(term: Node<'t>) -> Vec<NodeLabelUse<'t>> {
     let keys = term
         .items_at("matchExpressions")
         .filter_map(|one| one.get("key"));
-    keys.map(Label::Value).collect()
+    keys.map(NodeLabelUse::Value).collect()
 }
 
-fn of_label<'t>(
+fn check_label<'t>(
     context: &ObjectContext<'_, 't>,
-    label: &Label<'t>,
+    label: &NodeLabelUse<'t>,
     is_alone: impl Fn(&Retired) -> bool,
 ) -> Option<()> {
     let name = label.name()?;
     let mark = match *label {
-        Label::Key(node) => Anchor::Key(node),
-        Label::Value(node) => Anchor::Value(node),
+        NodeLabelUse::Key(node) => Anchor::Key(node),
+        NodeLabelUse::Value(node) => Anchor::Value(node),
     };
     let row = Retired::named(NODE_LABELS, &name)?;
     let cluster = &context.cluster;
@@ -169,10 +169,10 @@ fn of_label<'t>(
 }
 
 /// It is safe as long as nodes have both labels.
-fn rename(context: &ObjectContext, label: &Label, row: &Retired) -> Fix {
+fn rename(context: &ObjectContext, label: &NodeLabelUse, row: &Retired) -> Fix {
     let (node, operation) = match *label {
-        Label::Key(node) => (node, Operation::Rename(row.instead.to_owned())),
-        Label::Value(node) => (node, Operation::Set(row.instead.into())),
+        NodeLabelUse::Key(node) => (node, Operation::Rename(row.instead.to_owned())),
+        NodeLabelUse::Value(node) => (node, Operation::Set(row.instead.into())),
     };
     let applicability = row
         .removed

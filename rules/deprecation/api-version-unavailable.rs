@@ -64,7 +64,7 @@ fn is_off(object: &Object) -> bool {
         return false;
     }
     let first = introduced(&object.api_version, &object.kind);
-    let is_new = first.is_some_and(|first| first >= Version::of_minor(24));
+    let is_new = first.is_some_and(|first| first >= Version::from_minor(24));
     version.contains("alpha")
         || version.contains("beta") && is_new && group != "flowcontrol.apiserver.k8s.io"
 }

@@ -61,7 +61,7 @@ impl<'s, 't> OutdatedApi<'s, 't> {
     /// Returns whether the cluster might still serve a removed API, because its version is older or unknown.
     pub(super) fn might_be_served(&self, context: &ObjectContext<'_, 't>) -> bool {
         if self.end.server == KUBERNETES {
-            let oldest = Version::of_minor(OLDEST_SUPPORTED);
+            let oldest = Version::from_minor(OLDEST_SUPPORTED);
             return !context.cluster.is_pinned() && !self.end.is_removed(oldest);
         }
         match context.custom.installed_version(self.end.server) {
@@ -182,5 +182,5 @@ pub(super) fn name(object: &Object) -> String {
 fn oldest(cluster: &Cluster) -> Version {
     let configured = cluster.versions.first().copied();
     let oldest = cluster.supported_from.or(configured);
-    oldest.unwrap_or(Version::of_minor(OLDEST_SUPPORTED))
+    oldest.unwrap_or(Version::from_minor(OLDEST_SUPPORTED))
 }

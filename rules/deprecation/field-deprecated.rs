@@ -43,7 +43,7 @@ fn service_account(context: &ObjectContext) -> Option<()> {
             if own == other
                 || [&own, &other]
                     .iter()
-                    .any(|text| placeholder::is_unknown(text))
+                    .any(|text| placeholder::is_placeholder(text))
             {
                 return None;
             }
@@ -74,7 +74,7 @@ fn rename(context: &ObjectContext, alias: Node) -> Fix {
 /// Deprecated in 1.24 (<https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer>).
 fn load_balancer_ip(context: &ObjectContext, spec: Node) -> Option<()> {
     let address = spec.non_empty("loadBalancerIP")?;
-    if context.cluster.oldest() < Version::of_minor(24) {
+    if context.cluster.oldest() < Version::from_minor(24) {
         return None;
     }
     let object = context.object;
@@ -90,7 +90,7 @@ fn load_balancer_ip(context: &ObjectContext, spec: Node) -> Option<()> {
 /// (<https://github.com/kubernetes/enhancements/tree/master/keps/sig-network/536-topology-aware-routing>).
 fn topology_keys(context: &ObjectContext, spec: Node) -> Option<()> {
     let keys = spec.get("topologyKeys")?;
-    if context.cluster.newest() != Version::of_minor(21) {
+    if context.cluster.newest() != Version::from_minor(21) {
         return None;
     }
     let object = context.object;

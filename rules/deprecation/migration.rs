@@ -8,7 +8,7 @@ use seaworthy_base::finding::Applicability::{
 use seaworthy_base::finding::Operation;
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::fix::FixBuilder;
-use seaworthy_model::{Object, every};
+use seaworthy_model::{Object, select_all};
 use seaworthy_yaml::Node;
 
 /// Adds the changes that an object needs for the API version `to`. `None` if they are not known for certain.
@@ -71,7 +71,7 @@ fn ingress(fix: &mut FixBuilder, root: Node) -> Option<Applicability> {
             None => continue,
             Some(port) if port.as_i64().is_some() => "service/port/number",
             Some(port)
-                if placeholder::is_blank(&port.text())
+                if placeholder::looks_like_placeholder(&port.text())
                     || !port.text().starts_with(char::is_lowercase) =>
             {
                 return None;
@@ -183,7 +183,7 @@ fn cert_manager(fix: &mut FixBuilder, root: Node, kind: &str) -> Option<Applicab
 
 /// See "API changes" in the release notes of Flux 2.0, 2.3 and 2.7 (<https://github.com/fluxcd/flux2/releases>).
 fn flux(fix: &mut FixBuilder, root: Node, kind: &str) -> Option<Applicability> {
-    let mut patchers = every(root, "/spec/postRenderers/*/kustomize")
+    let mut patchers = select_all(root, "/spec/postRenderers/*/kustomize")
         .into_iter()
         .chain(root.get("spec"));
     let has_old_patches = patchers.any(|node| {

@@ -1,6 +1,6 @@
 //! Volumes of plugins that Kubernetes no longer has.
 
-use seaworthy_engine::{Anchor, Diagnostic, ObjectContext};
+use seaworthy_engine::{Anchor, ObjectContext, ViolationBuilder};
 use seaworthy_yaml::Node;
 
 use super::retired::{Retired, VOLUME_PLUGINS};
@@ -26,7 +26,7 @@ fn sources<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     holder: Node<'t>,
     what: std::fmt::Arguments,
-) -> Vec<Diagnostic<'c>> {
+) -> Vec<ViolationBuilder<'c>> {
     let source = |entry: Node<'t>| {
         let key = entry.key_text()?;
         let plugin = Retired::named(VOLUME_PLUGINS, &key)?;
@@ -55,7 +55,7 @@ fn violation<'c>(
     mark: Anchor,
     plugin: &Retired,
     what: &str,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let removed = plugin
         .removed
         .filter(|_| plugin.is_removed(&context.cluster))?;

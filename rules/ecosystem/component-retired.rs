@@ -2,7 +2,7 @@
 
 use seaworthy_base::value::ImageReference;
 use seaworthy_engine::SetContext;
-use seaworthy_model::{Container, Object, Role, Workload};
+use seaworthy_model::{Container, ContainerKind, Object, Workload};
 use seaworthy_yaml::Node;
 
 /// <https://helm.sh/blog/helm-v2-deprecation-timeline/>
@@ -44,7 +44,7 @@ pub(crate) fn check(context: &SetContext) {
         check_workload(context, workload);
     }
     for (index, object) in context.indexed() {
-        if let Some((case, node, message)) = of_object(object) {
+        if let Some((case, node, message)) = tiller_object(object) {
             context
                 .report((index, node), format!("{object} {message}"))
                 .case(case);
@@ -144,7 +144,7 @@ fn listener(context: &SetContext, workload: Workload, container: Container) {
 }
 
 /// Finds Tiller Services, and bindings that share or extend the Dashboard's permissions.
-fn of_object<'t>(object: &Object<'t>) -> Option<(&'static str, Node<'t>, &'static str)> {
+fn tiller_object<'t>(object: &Object<'t>) -> Option<(&'static str, Node<'t>, &'static str)> {
     let root = object.root;
     if object.is("", "Service") {
         let labels = [root.at("/metadata/labels"), root.at("/spec/selector")];
@@ -200,7 +200,7 @@ fn end_of_life(context: &SetContext, workload: Workload, container: Container) -
         numbers.next()??,
         numbers.next().flatten().unwrap_or(u32::MAX),
     ];
-    if release < *oldest && container.role == Role::Regular && workload.is_long_running() {
+    if release < *oldest && container.kind == ContainerKind::Regular && workload.is_long_running() {
         let message =
             format!("`{name}` {version} is no longer supported and gets no security fixes");
         context

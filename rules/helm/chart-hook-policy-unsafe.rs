@@ -23,7 +23,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let object = context.object;
     let annotations = context.node.at("/metadata/annotations")?;
     let hook = annotations.get("helm.sh/hook")?;
-    if placeholder::is_unknown(&hook.text()) {
+    if placeholder::is_placeholder(&hook.text()) {
         return None;
     }
     if let Some(message) = invalid_hook(hook) {

@@ -21,7 +21,7 @@ pub(crate) fn check(context: &DocumentContext) {
     let known = |field| {
         let node = chart.get(field)?;
         let text = node.text();
-        (!placeholder::is_unknown(&text)).then_some((node, text))
+        (!placeholder::is_placeholder(&text)).then_some((node, text))
     };
     if let Some((node, version)) = known("version").filter(|(_, version)| !is_version(version)) {
         let message = format!("chart version `{version}` is not a semantic version");

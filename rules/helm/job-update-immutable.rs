@@ -26,7 +26,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let sums = entries("/spec/template/metadata/annotations");
     let mut sums = sums.filter(|sum| {
         let key = sum.key_text().unwrap_or_default();
-        key.starts_with("checksum/") && !placeholder::is_unknown(&sum.text())
+        key.starts_with("checksum/") && !placeholder::is_placeholder(&sum.text())
     });
     let changing = labels.next().or_else(|| sums.next())?;
     let text = changing.text();

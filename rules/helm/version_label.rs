@@ -21,7 +21,7 @@ pub(super) fn is_helm_output(object: &Object) -> bool {
 pub(super) fn unstable<'t>(object: &Object, label_node: Node<'t>) -> Option<Cow<'t, str>> {
     let key = label_node.key_text()?;
     let text = label_node.text();
-    if placeholder::is_unknown(&text) {
+    if placeholder::is_placeholder(&text) {
         return None;
     }
     let changes = match &*key {

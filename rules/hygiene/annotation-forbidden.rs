@@ -18,7 +18,7 @@ pub(crate) fn check(context: &ObjectContext) {
     for entry in annotations.flat_map(Node::entries) {
         let (key, value) = (entry.key_text().unwrap_or_default(), entry.text());
         let is_meant = |one: &&KeyPattern| {
-            let is_known = one.value() == "*" || !placeholder::is_unknown(&value);
+            let is_known = one.value() == "*" || !placeholder::is_placeholder(&value);
             glob::matches(one.key, &key)
                 && is_known
                 && one.takes(&value)

@@ -1,7 +1,7 @@
 //! Misspelled annotation keys and values.
 
 use seaworthy_base::value::{near, placeholder};
-use seaworthy_engine::{Anchor, Diagnostic, ObjectContext};
+use seaworthy_engine::{Anchor, ObjectContext, ViolationBuilder};
 use seaworthy_yaml::Node;
 
 use super::known_annotations::{KNOWN, VALUES};
@@ -13,7 +13,11 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn key_of<'c>(context: &'c ObjectContext, annotation: Node, key: &str) -> Option<Diagnostic<'c>> {
+fn key_of<'c>(
+    context: &'c ObjectContext,
+    annotation: Node,
+    key: &str,
+) -> Option<ViolationBuilder<'c>> {
     let near = closest_known(key)?;
     let message = format!("annotation `{key}` looks misspelled");
     Some(
@@ -60,10 +64,10 @@ fn value_of<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     annotation: Node<'t>,
     key: &str,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let (_, values) = VALUES.iter().find(|(known, _)| *known == key)?;
     let text = annotation.text();
-    if placeholder::is_unknown(&text) {
+    if placeholder::is_placeholder(&text) {
         return None;
     }
     let (value, near) = text.split(',').map(str::trim).find_map(|value| {

@@ -4,19 +4,19 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashMap;
 use seaworthy_base::value::placeholder;
-use seaworthy_engine::{Diagnostic, WorkloadContext};
-use seaworthy_model::{Container, Role, defaults};
+use seaworthy_engine::{ViolationBuilder, WorkloadContext};
+use seaworthy_model::{Container, ContainerKind, defaults};
 use seaworthy_yaml::Node;
 
 /// The first port of each name.
-type Names<'t> = FxHashMap<Cow<'t, str>, Node<'t>>;
+type PortsByName<'t> = FxHashMap<Cow<'t, str>, Node<'t>>;
 
 /// The first port of each number and protocol, with its container.
 type Numbers<'t> = FxHashMap<(i64, Cow<'t, str>), (Node<'t>, Cow<'t, str>)>;
 
 pub(crate) fn check(context: &WorkloadContext) {
     let mut containers = FxHashMap::default();
-    let mut names = Names::default();
+    let mut names = PortsByName::default();
     let mut numbers = Numbers::default();
     let object = context.object;
     for container in context.pod.containers() {
@@ -29,8 +29,11 @@ pub(crate) fn check(context: &WorkloadContext) {
             continue;
         }
         // Init containers exit before the others listen.
-        let listens = matches!(container.role, Role::Regular | Role::Sidecar);
-        let mut own = Names::default();
+        let listens = matches!(
+            container.kind,
+            ContainerKind::Regular | ContainerKind::Sidecar
+        );
+        let mut own = PortsByName::default();
         for port in container.node.items_at("ports") {
             if name(context, container, port, &mut own).is_none() && listens {
                 name_across(context, container, port, &mut names);
@@ -43,7 +46,7 @@ pub(crate) fn check(context: &WorkloadContext) {
 }
 
 fn is_known(node: &Node) -> bool {
-    !placeholder::is_unknown(&node.text())
+    !placeholder::is_placeholder(&node.text())
 }
 
 /// A name that an earlier port of the same container has.
@@ -51,8 +54,8 @@ fn name<'c, 't>(
     context: &'c WorkloadContext<'_, 't>,
     container: Container<'t>,
     port: Node<'t>,
-    own: &mut Names<'t>,
-) -> Option<Diagnostic<'c>> {
+    own: &mut PortsByName<'t>,
+) -> Option<ViolationBuilder<'c>> {
     let node = port.get("name").filter(is_known)?;
     let name = node.text();
     let Some(earlier) = own.get(&name) else {
@@ -71,7 +74,7 @@ fn name_across<'t>(
     context: &WorkloadContext<'_, 't>,
     container: Container<'t>,
     port: Node<'t>,
-    names: &mut Names<'t>,
+    names: &mut PortsByName<'t>,
 ) -> Option<()> {
     let node = port.get("name").filter(is_known)?;
     let name = node.text();
@@ -135,7 +138,7 @@ fn violation<'c>(
     node: Node,
     earlier: Node,
     message: String,
-) -> Diagnostic<'c> {
+) -> ViolationBuilder<'c> {
     context
         .report(node, message)
         .case(case)

@@ -13,7 +13,7 @@ pub(crate) fn check(context: &ContainerContext) {
             continue;
         };
         let name = node.text();
-        if placeholder::is_unknown(&name) {
+        if placeholder::is_placeholder(&name) {
             continue;
         }
         let Some((before, earlier)) = last.insert(name.clone(), (at, node)) else {

@@ -8,7 +8,8 @@ pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
     let labels = context.node.at("/metadata/labels")?;
     let node = labels.get("app.kubernetes.io/instance")?;
     let instance = node.text();
-    let is_known = !placeholder::is_unknown(&instance) && !placeholder::is_unknown(&object.name);
+    let is_known =
+        !placeholder::is_placeholder(&instance) && !placeholder::is_placeholder(&object.name);
     let is_right = if context.params.is_set("equal") {
         object.name == instance
     } else {

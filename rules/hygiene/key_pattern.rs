@@ -60,7 +60,7 @@ impl<'p> KeyPattern<'p> {
 
     /// Whether the value matches. A placeholder always does.
     pub(super) fn takes(&self, value: &str) -> bool {
-        placeholder::is_unknown(value)
+        placeholder::is_placeholder(value)
             || self.value.is_none_or(|wanted| glob::matches(wanted, value))
     }
 

@@ -1,7 +1,7 @@
 //! Ports that are used by number.
 
 use seaworthy_base::budget::MAX_COMPARED_EACH;
-use seaworthy_engine::{Diagnostic, ObjectContext};
+use seaworthy_engine::{ObjectContext, ViolationBuilder};
 use seaworthy_model::Workload;
 use seaworthy_yaml::Node;
 
@@ -24,7 +24,7 @@ fn by_number<'c>(
     case: &'static str,
     node: Node,
     port: Option<Node>,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let is_number = node.text().parse::<u16>().is_ok();
     let message = match port.and_then(|port| port.get("name")) {
         Some(name) => format!(

@@ -1,6 +1,6 @@
 //! Shared checks for required labels and annotations.
 
-use seaworthy_engine::{Anchor, Diagnostic, ObjectContext};
+use seaworthy_engine::{Anchor, ObjectContext, ViolationBuilder};
 use seaworthy_yaml::Node;
 
 use super::key_pattern::KeyPattern;
@@ -39,7 +39,7 @@ pub(super) fn check_default_key<'c>(
     field: &'static str,
     names: &[&'static str],
     message: &str,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     context.as_workload()?;
     if !KeyPattern::all(context.params, "required").is_empty() {
         return None;

@@ -4,14 +4,14 @@ use seaworthy_base::value::ImageReference;
 use seaworthy_engine::{Anchor, ContainerContext};
 use seaworthy_yaml::Node;
 
-type Version = [u32; 3];
+type ImageVersion = [u32; 3];
 
 /// A vulnerability and the affected versions.
 struct Vulnerability {
     /// Repositories, without their registry.
     repositories: &'static [&'static str],
     /// Ranges from the first affected version up to, but excluding, the first fixed version.
-    versions: &'static [(Version, Version)],
+    versions: &'static [(ImageVersion, ImageVersion)],
     cve: &'static str,
     fixed_in: &'static str,
 }
@@ -74,8 +74,9 @@ fn vulnerability(image: &str) -> Option<(&str, &'static Vulnerability)> {
             .repositories
             .iter()
             .any(|name| is_of(image.path, name));
-        let has_it =
-            |(first, fixed_in): &(Version, Version)| (*first..*fixed_in).contains(&version);
+        let has_it = |(first, fixed_in): &(ImageVersion, ImageVersion)| {
+            (*first..*fixed_in).contains(&version)
+        };
         is_meant && vulnerability.versions.iter().any(has_it)
     })?;
     Some((tag, vulnerability))
@@ -88,7 +89,7 @@ fn is_of(path: &str, repository: &str) -> bool {
 }
 
 /// Parses `v1.11.4` or `9.2.0-ubuntu`; `None` for partial versions and prereleases.
-fn version(tag: &str) -> Option<Version> {
+fn version(tag: &str) -> Option<ImageVersion> {
     let numbers = tag.strip_prefix('v').unwrap_or(tag);
     let numbers = numbers.split(['-', '+']).next()?;
     let mut parts = numbers.split('.').map(|part| part.parse().ok());

@@ -12,7 +12,7 @@ const NO_VALUE: &str = "<no value>";
 pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     let image = context.node.get("image");
     let text = image.map(Node::text).unwrap_or_default();
-    let is_filled_in = placeholder::is_blank(&text) && !text.contains(NO_VALUE);
+    let is_filled_in = placeholder::looks_like_placeholder(&text) && !text.contains(NO_VALUE);
     if text.trim().is_empty() || is_filled_in || image_missing::is_filled_in(context) {
         return None;
     }

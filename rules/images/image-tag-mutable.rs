@@ -2,7 +2,7 @@
 
 use seaworthy_base::finding::Severity;
 use seaworthy_base::value::{ImageReference, placeholder};
-use seaworthy_engine::{Anchor, Diagnostic, WorkloadContext};
+use seaworthy_engine::{Anchor, ViolationBuilder, WorkloadContext};
 use seaworthy_yaml::Node;
 
 use super::official::{is_local_only, is_official};
@@ -49,8 +49,10 @@ fn evaluate<'c>(
     context: &'c WorkloadContext,
     node: Node,
     policy: Option<Node>,
-) -> Option<Diagnostic<'c>> {
-    let text = node.as_str().filter(|text| !placeholder::is_blank(text))?;
+) -> Option<ViolationBuilder<'c>> {
+    let text = node
+        .as_str()
+        .filter(|text| !placeholder::looks_like_placeholder(text))?;
     let image = ImageReference::parse(&text).filter(|image| image.digest.is_none())?;
     if is_of_openshift(&image) {
         return None;

@@ -3,7 +3,7 @@
 use seaworthy_engine::SetContext;
 
 use super::alerting::configurations;
-use super::in_cluster::InClusterHosts;
+use super::in_cluster::RoutedHosts;
 
 pub(crate) fn check(context: &SetContext) {
     let configurations = configurations(context);
@@ -18,7 +18,7 @@ pub(crate) fn check(context: &SetContext) {
     if channels.is_empty() {
         return;
     }
-    let inside = InClusterHosts::of(context);
+    let inside = RoutedHosts::of(context);
     let mut marks = Vec::new();
     for (object, channel) in channels {
         let namespace = context.objects[object].namespace.as_deref();

@@ -5,7 +5,7 @@ use seaworthy_engine::{Anchor, SetContext};
 use seaworthy_model::ObjectSet;
 use seaworthy_yaml::Node;
 
-use super::alerting::{Alerting, Origin, configurations};
+use super::alerting::{Alerting, AlertingSource, configurations};
 use super::releases::releases;
 
 pub(crate) fn check(context: &SetContext) {
@@ -19,14 +19,14 @@ pub(crate) fn check(context: &SetContext) {
     }
     // A team's partial configuration might rely on a main file outside the set.
     let whole = configurations.iter().filter(|one| {
-        one.origin != Origin::Part || one.receivers.iter().all(|own| own.name != "null")
+        one.origin != AlertingSource::Part || one.receivers.iter().all(|own| own.name != "null")
     });
     for one in whole {
         let names = one.route.receivers();
         if names.iter().any(|name| one.is_active(name)) {
             continue;
         }
-        let is_default = one.origin == Origin::Chart && !context.cluster.complete;
+        let is_default = one.origin == AlertingSource::Chart && !context.cluster.complete;
         let severity = if sends_elsewhere(context) {
             Some(Severity::Info)
         } else {
@@ -51,10 +51,10 @@ pub(crate) fn check(context: &SetContext) {
 
 /// Reports undelivered critical alerts if other alerts are delivered.
 fn without_critical(context: &SetContext, one: &Alerting) -> Option<()> {
-    if one.origin == Origin::Part || one.active().is_empty() {
+    if one.origin == AlertingSource::Part || one.active().is_empty() {
         return None;
     }
-    let (route, receiver) = one.route.of_critical();
+    let (route, receiver) = one.route.critical_route();
     let receiver = receiver.filter(|name| !one.is_active(name))?;
     // A configuration that routes by team handles critical alerts in those routes.
     let mut critical = one

@@ -7,7 +7,7 @@ use seaworthy_engine::Anchor;
 use seaworthy_model::ObjectSet;
 use seaworthy_yaml::{Kind, Node, Tree, base64};
 
-use super::releases::{Release, alerting_releases};
+use super::releases::{StackRelease, alerting_releases};
 
 /// One configuration of Alertmanager.
 #[derive(Debug)]
@@ -15,15 +15,15 @@ pub struct Alerting<'t> {
     /// The index of its object in the set.
     pub object: usize,
     /// Its origin.
-    pub(crate) origin: Origin,
+    pub(crate) origin: AlertingSource,
     /// The root route.
-    pub route: Route<'t>,
+    pub route: AlertRoute<'t>,
     pub(crate) receivers: Vec<Receiver<'t>>,
 }
 
 /// The source of a configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Origin {
+pub(crate) enum AlertingSource {
     /// A file of Alertmanager.
     File,
     /// A file from a rendered chart, probably its default.
@@ -36,20 +36,20 @@ pub(crate) enum Origin {
 
 /// A route and its children.
 #[derive(Debug)]
-pub struct Route<'t> {
+pub struct AlertRoute<'t> {
     /// The location of its receiver, or of the route itself.
     pub mark: Anchor<'static, 't>,
     /// The location and value of its repeat interval.
     pub(crate) repeat: Option<(Anchor<'static, 't>, String)>,
     /// `None` if it inherits its parent's receiver.
     pub(crate) receiver: Option<String>,
-    matchers: Vec<Matcher>,
-    routes: Vec<Route<'t>>,
+    matchers: Vec<LabelMatcher>,
+    routes: Vec<AlertRoute<'t>>,
 }
 
 /// A condition on one label.
 #[derive(Debug)]
-struct Matcher {
+struct LabelMatcher {
     name: String,
     operator: String,
     value: String,
@@ -72,15 +72,15 @@ pub struct Channel<'t> {
 }
 
 /// Maps a configuration node to a location in the manifest.
-type At<'a, 'd, 't> = &'a dyn Fn(Node<'d>) -> Anchor<'static, 't>;
+type ToAnchor<'a, 'd, 't> = &'a dyn Fn(Node<'d>) -> Anchor<'static, 't>;
 
 /// Every configuration of a set that can be read.
 pub fn configurations<'t>(set: &ObjectSet<'t>) -> Vec<Alerting<'t>> {
     let mut found = Vec::new();
     for (index, object) in set.indexed() {
         let of_file = match object.template {
-            Some(_) => Origin::Chart,
-            None => Origin::File,
+            Some(_) => AlertingSource::Chart,
+            None => AlertingSource::File,
         };
         match (object.group(), &*object.kind) {
             ("", "Secret" | "ConfigMap") => {
@@ -100,7 +100,7 @@ pub fn configurations<'t>(set: &ObjectSet<'t>) -> Vec<Alerting<'t>> {
             ("monitoring.coreos.com", "AlertmanagerConfig")
             | ("operator.victoriametrics.com", "VMAlertmanagerConfig") => {
                 let spec = object.root.get("spec");
-                found.extend(spec.and_then(|spec| in_node(index, Origin::Part, spec)));
+                found.extend(spec.and_then(|spec| in_node(index, AlertingSource::Part, spec)));
             }
             ("operator.victoriametrics.com", "VMAlertmanager") => {
                 let raw = object.root.at("/spec/configRawYaml");
@@ -109,9 +109,9 @@ pub fn configurations<'t>(set: &ObjectSet<'t>) -> Vec<Alerting<'t>> {
             _ => {}
         }
     }
-    for Release { object, values, .. } in alerting_releases(set) {
+    for StackRelease { object, values, .. } in alerting_releases(set) {
         let config = values.at("/alertmanager/config");
-        found.extend(config.and_then(|config| in_node(object, Origin::Values, config)));
+        found.extend(config.and_then(|config| in_node(object, AlertingSource::Values, config)));
     }
     found
 }
@@ -125,7 +125,7 @@ fn is_configuration_key(value: Node, object: &str) -> bool {
 
 fn in_text<'t>(
     object: usize,
-    origin: Origin,
+    origin: AlertingSource,
     value: Node<'t>,
     is_encoded: bool,
 ) -> Option<Alerting<'t>> {
@@ -145,15 +145,15 @@ fn in_text<'t>(
     read(object, origin, root, &at)
 }
 
-fn in_node(object: usize, origin: Origin, root: Node<'_>) -> Option<Alerting<'_>> {
+fn in_node(object: usize, origin: AlertingSource, root: Node<'_>) -> Option<Alerting<'_>> {
     read(object, origin, root, &|node| Anchor::Value(node))
 }
 
 fn read<'d, 't>(
     object: usize,
-    origin: Origin,
+    origin: AlertingSource,
     root: Node<'d>,
-    at: At<'_, 'd, 't>,
+    at: ToAnchor<'_, 'd, 't>,
 ) -> Option<Alerting<'t>> {
     // A list is unknown if a Secret sets one of its items.
     let is_unknown = |pointer: &&str| root.at(pointer).is_some_and(|list| list.is_str());
@@ -165,7 +165,7 @@ fn read<'d, 't>(
     Some(Alerting {
         object,
         origin,
-        route: Route::read(route, at, 0),
+        route: AlertRoute::read(route, at, 0),
         receivers: receivers
             .map(|node| Receiver::read(node, smarthost, at))
             .collect(),
@@ -175,8 +175,8 @@ fn read<'d, 't>(
 /// Maximum nesting depth of routes.
 const MAX_DEPTH: usize = 16;
 
-impl<'t> Route<'t> {
-    fn read<'d>(node: Node<'d>, at: At<'_, 'd, 't>, depth: usize) -> Self {
+impl<'t> AlertRoute<'t> {
+    fn read<'d>(node: Node<'d>, at: ToAnchor<'_, 'd, 't>, depth: usize) -> Self {
         let receiver = node.get("receiver");
         let either = |names: [&str; 2]| names.into_iter().find_map(|name| node.get(name));
         let repeat = either(["repeat_interval", "repeatInterval"]);
@@ -229,7 +229,7 @@ impl<'t> Route<'t> {
 
     /// Returns the receivers of the child routes that select neither a severity nor single alerts, but for example a namespace.
     pub(super) fn receivers_of_any_severity(&self) -> impl Iterator<Item = &str> {
-        let is_narrow = |matcher: &Matcher| {
+        let is_narrow = |matcher: &LabelMatcher| {
             matcher.name == "severity"
                 || matcher.name == "alertname" && !matcher.operator.starts_with('!')
         };
@@ -241,7 +241,7 @@ impl<'t> Route<'t> {
     }
 
     /// Returns the route for an alert whose only known label is its critical severity.
-    pub(super) fn of_critical(&self) -> (&Self, Option<&str>) {
+    pub(super) fn critical_route(&self) -> (&Self, Option<&str>) {
         let takes = |route: &&Self| {
             route.matchers.iter().all(|matcher| {
                 matcher.name == "severity"
@@ -257,7 +257,7 @@ impl<'t> Route<'t> {
         };
         match self.routes.iter().find(takes) {
             Some(route) => {
-                let (last, receiver) = route.of_critical();
+                let (last, receiver) = route.critical_route();
                 (last, receiver.or(self.receiver.as_deref()))
             }
             None => (self, self.receiver.as_deref()),
@@ -268,17 +268,17 @@ impl<'t> Route<'t> {
 /// The result of a route search.
 #[derive(Debug)]
 pub(super) struct RouteMatch<'r, 't> {
-    pub(super) route: &'r Route<'t>,
+    pub(super) route: &'r AlertRoute<'t>,
     pub(super) receiver: Option<&'r str>,
     pub(super) repeat: Option<&'r (Anchor<'static, 't>, String)>,
 }
 
 /// Reads `match`, `match_re` and `matchers` (as strings or mappings).
-fn matchers(node: Node) -> Vec<Matcher> {
+fn matchers(node: Node) -> Vec<LabelMatcher> {
     let mut found = Vec::new();
     for (key, operator) in [("match", "="), ("match_re", "=~")] {
         let labels = node.get(key).into_iter().flat_map(Node::entries);
-        found.extend(labels.map(|value| Matcher {
+        found.extend(labels.map(|value| LabelMatcher {
             name: value.key_text().unwrap_or_default().into_owned(),
             operator: operator.to_owned(),
             value: value.text().into_owned(),
@@ -290,7 +290,7 @@ fn matchers(node: Node) -> Vec<Matcher> {
                 let text = |key| item.get(key).map(Node::text);
                 let is_regex = item.is_true("regex");
                 let default = if is_regex { "=~" } else { "=" };
-                found.push(Matcher {
+                found.push(LabelMatcher {
                     name: name.text().into_owned(),
                     operator: text("matchType").unwrap_or(default.into()).into_owned(),
                     value: text("value").unwrap_or_default().into_owned(),
@@ -307,7 +307,7 @@ fn matchers(node: Node) -> Vec<Matcher> {
 }
 
 /// `severity="critical"`, `alertname =~ "Watchdog|InfoInhibitor"`.
-fn matcher(text: &str) -> Option<Matcher> {
+fn matcher(text: &str) -> Option<LabelMatcher> {
     let at = text.find(['=', '!'])?;
     let (name, rest) = text.split_at(at);
     let operators = ["=~", "!~", "!=", "="];
@@ -315,7 +315,7 @@ fn matcher(text: &str) -> Option<Matcher> {
         .iter()
         .find(|operator| rest.starts_with(**operator))?;
     let value = rest[operator.len()..].trim().trim_matches(['"', '\'']);
-    Some(Matcher {
+    Some(LabelMatcher {
         name: name.trim().trim_matches('"').to_owned(),
         operator: (*operator).to_owned(),
         value: value.to_owned(),
@@ -335,7 +335,7 @@ const TARGETS: &[&str] = &[
 ];
 
 impl<'t> Receiver<'t> {
-    fn read<'d>(node: Node<'d>, smarthost: Option<Node<'d>>, at: At<'_, 'd, 't>) -> Self {
+    fn read<'d>(node: Node<'d>, smarthost: Option<Node<'d>>, at: ToAnchor<'_, 'd, 't>) -> Self {
         let lists = node.entries().filter(|list| {
             let key = list.key_text().unwrap_or_default();
             key.ends_with("_configs") || key.ends_with("Configs")
@@ -351,7 +351,7 @@ impl<'t> Receiver<'t> {
                 let target = target.map(|node| (at(node), node.text().into_owned()));
                 Channel {
                     target: target
-                        .filter(|(_, text)| !text.is_empty() && !placeholder::is_unknown(text)),
+                        .filter(|(_, text)| !text.is_empty() && !placeholder::is_placeholder(text)),
                 }
             };
             list.items().map(channel)
@@ -366,7 +366,7 @@ impl<'t> Receiver<'t> {
 impl<'t> Alerting<'t> {
     /// Whether a receiver has an integration. A placeholder might.
     pub(super) fn is_active(&self, receiver: &str) -> bool {
-        placeholder::is_unknown(receiver)
+        placeholder::is_placeholder(receiver)
             || self
                 .receivers
                 .iter()

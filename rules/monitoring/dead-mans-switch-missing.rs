@@ -1,12 +1,12 @@
 //! Monitoring without an external heartbeat.
 
 use seaworthy_base::value::duration;
-use seaworthy_engine::{Anchor, Diagnostic, SetContext};
+use seaworthy_engine::{Anchor, SetContext, ViolationBuilder};
 use seaworthy_model::ObjectSet;
 use seaworthy_yaml::Node;
 
-use super::alerting::{Alerting, Origin, configurations};
-use super::in_cluster::InClusterHosts;
+use super::alerting::{Alerting, AlertingSource, configurations};
+use super::in_cluster::RoutedHosts;
 
 /// Lowercase parts of the names of alerts that always fire.
 const ALWAYS: &[&str] = &["alwaysfir", "deadman", "heartbeat", "snitch", "watchdog"];
@@ -30,13 +30,13 @@ pub(crate) fn check(context: &SetContext) {
     if configured.is_empty() || is_watched_otherwise(context) {
         return;
     }
-    let inside = InClusterHosts::of(context);
+    let inside = RoutedHosts::of(context);
     let mut found = Vec::new();
     for one in &configured {
         match evaluate(context, one, &inside) {
-            Verdict::Good => return,
-            Verdict::Unrouted => {}
-            Verdict::Bad(case, mark, message) => found.push((*one, case, mark, message)),
+            SwitchState::Good => return,
+            SwitchState::Unrouted => {}
+            SwitchState::Bad(case, mark, message) => found.push((*one, case, mark, message)),
         }
     }
     if let Some((one, case, mark, message)) = found.into_iter().next() {
@@ -46,7 +46,7 @@ pub(crate) fn check(context: &SetContext) {
     // A team's resource matches only alerts from its own namespace.
     if let Some(one) = configured
         .into_iter()
-        .find(|one| one.origin != Origin::Part)
+        .find(|one| one.origin != AlertingSource::Part)
     {
         let object = &context.objects[one.object];
         violation(
@@ -65,13 +65,13 @@ pub(super) fn is_watched(set: &ObjectSet) -> bool {
     if is_watched_otherwise(set) {
         return true;
     }
-    let inside = InClusterHosts::of(set);
+    let inside = RoutedHosts::of(set);
     let all = configurations(set);
     let mut verdicts = all.iter().map(|one| evaluate(set, one, &inside));
-    verdicts.any(|verdict| matches!(verdict, Verdict::Good))
+    verdicts.any(|verdict| matches!(verdict, SwitchState::Good))
 }
 
-enum Verdict<'t> {
+enum SwitchState<'t> {
     Good,
     Unrouted,
     /// The case, the place and the message.
@@ -81,20 +81,20 @@ enum Verdict<'t> {
 fn evaluate<'t>(
     set: &ObjectSet<'t>,
     one: &Alerting<'t>,
-    inside: &InClusterHosts<'_, 't>,
-) -> Verdict<'t> {
+    inside: &RoutedHosts<'_, 't>,
+) -> SwitchState<'t> {
     let is_always = |value: &str| {
         let name = value.to_ascii_lowercase().replace(['-', '_'], "");
         ALWAYS.iter().any(|part| name.contains(part))
     };
     let Some(selected) = one.route.selecting("alertname", &is_always) else {
-        return Verdict::Unrouted;
+        return SwitchState::Unrouted;
     };
     let receiver = selected.receiver.unwrap_or_default();
     if !one.is_active(receiver) {
         let message =
             format!("the heartbeat alert goes to receiver `{receiver}`, which has no integration");
-        return Verdict::Bad("dropped", selected.route.mark, message);
+        return SwitchState::Bad("dropped", selected.route.mark, message);
     }
     let namespace = set.objects[one.object].namespace.as_deref();
     let channels: Vec<_> = one
@@ -111,7 +111,7 @@ fn evaluate<'t>(
     if !channels.is_empty() && channels.iter().all(|channel| ends_here(&channel.target)) {
         let place = channels.iter().find_map(|channel| channel.target.as_ref());
         let mark = place.map_or(selected.route.mark, |(mark, _)| *mark);
-        return Verdict::Bad(
+        return SwitchState::Bad(
             "in-cluster",
             mark,
             format!("the heartbeat alert goes to receiver `{receiver}` in the same cluster"),
@@ -122,9 +122,9 @@ fn evaluate<'t>(
     {
         let message =
             format!("the heartbeat alert reaches receiver `{receiver}` only every `{text}`");
-        return Verdict::Bad("rare", *mark, message);
+        return SwitchState::Bad("rare", *mark, message);
     }
-    Verdict::Good
+    SwitchState::Good
 }
 
 fn violation<'c, 't>(
@@ -132,8 +132,8 @@ fn violation<'c, 't>(
     one: &Alerting<'t>,
     mark: Anchor<'static, 't>,
     message: impl Into<String>,
-) -> Diagnostic<'c> {
-    let is_default = one.origin == Origin::Chart && !context.cluster.complete;
+) -> ViolationBuilder<'c> {
+    let is_default = one.origin == AlertingSource::Chart && !context.cluster.complete;
     context
         .report((one.object, mark), message)
         .info_if(is_default)

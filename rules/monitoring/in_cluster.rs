@@ -8,7 +8,7 @@ use seaworthy_model::{ObjectSet, Workload, host_of, service_of_host};
 use seaworthy_yaml::Node;
 
 /// Hosts of a set's workloads that are routed from outside.
-pub(super) struct InClusterHosts<'s, 't> {
+pub(super) struct RoutedHosts<'s, 't> {
     graph: Graph<'s, 't>,
     routed: FxHashMap<Cow<'t, str>, usize>,
 }
@@ -19,7 +19,7 @@ const RELAYS: &[&str] = &[
     "signal", "sms", "smtp", "sns", "teams", "telegram",
 ];
 
-impl<'s, 't> InClusterHosts<'s, 't> {
+impl<'s, 't> RoutedHosts<'s, 't> {
     pub(super) fn of(set: &'s ObjectSet<'t>) -> Self {
         let graph = set.graph();
         let mut routed = FxHashMap::default();

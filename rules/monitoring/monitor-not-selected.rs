@@ -3,8 +3,8 @@
 use rustc_hash::FxHashMap;
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::{Anchor, SetContext};
-use seaworthy_model::graph::shares;
-use seaworthy_model::{Object, ObjectSet, Release, Selector, WorkloadRole};
+use seaworthy_model::graph::may_share_namespace;
+use seaworthy_model::{ChartRelease, Object, ObjectSet, Selector, WorkloadRole};
 use seaworthy_yaml::Node;
 
 use super::monitors::GROUP;
@@ -49,14 +49,14 @@ pub(crate) fn check(context: &SetContext) {
         })
     };
     let stacks = context.indexed().filter(|(_, object)| {
-        Release::of(object).is_some_and(|release| release.chart == "kube-prometheus-stack")
+        ChartRelease::of(object).is_some_and(|release| release.chart == "kube-prometheus-stack")
     });
     let has_others = has_others || stacks.take(MAX_ITEMS).any(|(index, _)| !is_rendered(index));
     let is_patched = |index: usize| context.graph().is_patched_at(index);
     if selecting.is_empty() || has_others || selecting.iter().any(|(index, _)| is_patched(*index)) {
         return;
     }
-    let namespaces = Namespaces::of(context);
+    let namespaces = NamespaceLabels::of(context);
 
     for (index, object) in objects() {
         let Some((_, field)) = KINDS.iter().find(|(kind, _)| *kind == object.kind) else {
@@ -64,12 +64,14 @@ pub(crate) fn check(context: &SetContext) {
         };
         let labels = object.root.at("/metadata/labels");
 
-        if is_patched(index) || labels.is_some_and(|labels| placeholder::is_unknown(labels.raw())) {
+        if is_patched(index)
+            || labels.is_some_and(|labels| placeholder::is_placeholder(labels.raw()))
+        {
             continue;
         }
         let mut choices = selecting
             .iter()
-            .filter_map(|(_, by)| Choice::of(by, field, &object.kind));
+            .filter_map(|(_, by)| PrometheusSelectors::of(by, field, &object.kind));
         if choices.any(|choice| choice.takes(object, labels, &namespaces)) {
             continue;
         }
@@ -111,7 +113,7 @@ fn evaluate<'t>(
 }
 
 /// The selectors of one Prometheus for one kind.
-struct Choice<'s, 't> {
+struct PrometheusSelectors<'s, 't> {
     by: &'s Object<'t>,
     selector: Option<Selector<'t>>,
     /// `None` for its own namespace alone.
@@ -119,7 +121,7 @@ struct Choice<'s, 't> {
     is_unknown: bool,
 }
 
-impl<'s, 't> Choice<'s, 't> {
+impl<'s, 't> PrometheusSelectors<'s, 't> {
     fn of(by: &'s Object<'t>, field: &str, kind: &str) -> Option<Self> {
         if by.kind == "ThanosRuler" && kind != "PrometheusRule" {
             return None;
@@ -129,7 +131,7 @@ impl<'s, 't> Choice<'s, 't> {
         let selector = get("Selector");
         let namespaces = get("NamespaceSelector");
         let is_unknown =
-            |node: Option<Node>| node.is_some_and(|node| placeholder::is_unknown(node.raw()));
+            |node: Option<Node>| node.is_some_and(|node| placeholder::is_placeholder(node.raw()));
         Some(Self {
             by,
             selector: Selector::new(selector),
@@ -138,7 +140,7 @@ impl<'s, 't> Choice<'s, 't> {
         })
     }
 
-    fn takes(&self, object: &Object, labels: Option<Node>, namespaces: &Namespaces) -> bool {
+    fn takes(&self, object: &Object, labels: Option<Node>, namespaces: &NamespaceLabels) -> bool {
         if self.is_unknown {
             return true;
         }
@@ -147,7 +149,7 @@ impl<'s, 't> Choice<'s, 't> {
         };
         let own = object.namespace.as_deref();
         let is_near = match &self.namespaces {
-            None => shares(own, self.by.namespace.as_deref()),
+            None => may_share_namespace(own, self.by.namespace.as_deref()),
             Some(chosen) => namespaces.may_be_chosen(chosen, own),
         };
         is_near && selector.matches(|key| labels.and_then(|labels| labels.get(key)).map(Node::text))
@@ -155,12 +157,12 @@ impl<'s, 't> Choice<'s, 't> {
 }
 
 /// The labels of the namespaces of a set.
-struct Namespaces<'t>(FxHashMap<String, Option<Node<'t>>>);
+struct NamespaceLabels<'t>(FxHashMap<String, Option<Node<'t>>>);
 
 /// The label that every namespace has: its name.
 const NAME: &str = "kubernetes.io/metadata.name";
 
-impl<'t> Namespaces<'t> {
+impl<'t> NamespaceLabels<'t> {
     fn of(set: &ObjectSet<'t>) -> Self {
         let objects = set
             .objects

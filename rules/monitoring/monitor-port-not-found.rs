@@ -48,7 +48,7 @@ fn evaluate(
         }
     };
     let wanted = node.text();
-    let is_unknown = |text: &str| placeholder::is_unknown(text) || text.contains("$(");
+    let is_unknown = |text: &str| placeholder::is_placeholder(text) || text.contains("$(");
     if is_unknown(&wanted)
         || names.is_empty()
         || names.iter().any(|name| *name == wanted || is_unknown(name))

@@ -33,7 +33,7 @@ pub(crate) fn check(context: &SetContext) {
             .strings("external")
             .any(|external| external == name);
         if monitor.takes_all() {
-            let what = monitor.scraped.words();
+            let what = monitor.scraped.describe();
             let object = &context.objects[monitor.index];
             let message = format!("{object} selects every {what} in its namespace");
             let mark = Anchor::Key(monitor.node);
@@ -59,7 +59,7 @@ fn evaluate<'t>(
     targets: &Targets<'_, 't>,
 ) {
     let first = targets.population(monitor).next();
-    let what = monitor.scraped.words();
+    let what = monitor.scraped.describe();
     let object = &context.objects[monitor.index];
     let message = format!("{object} selects no {what}, so nothing is scraped");
     let violation = |confidence| {

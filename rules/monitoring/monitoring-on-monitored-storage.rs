@@ -2,7 +2,7 @@
 
 use seaworthy_base::budget::MAX_COMPARED;
 use seaworthy_base::value::glob::matches;
-use seaworthy_engine::{Diagnostic, SetContext};
+use seaworthy_engine::{SetContext, ViolationBuilder};
 use seaworthy_model::Object;
 
 use super::dead_mans_switch_missing::is_watched;
@@ -43,7 +43,7 @@ pub(crate) fn check(context: &SetContext) {
     }
     // An external heartbeat would detect the stall.
     if !found.is_empty() && is_watched(context) {
-        found.into_iter().for_each(Diagnostic::cancel);
+        found.into_iter().for_each(ViolationBuilder::cancel);
     }
 }
 
@@ -51,7 +51,7 @@ fn evaluate<'c, 't>(
     context: &'c SetContext<'_, 't>,
     index: usize,
     object: &Object<'t>,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let spec = object.root.get("spec").filter(|spec| !exports(*spec))?;
     let class = spec.at("/storage/volumeClaimTemplate/spec/storageClassName")?;
     let name = class.text();

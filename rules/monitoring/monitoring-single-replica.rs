@@ -5,7 +5,7 @@ use seaworthy_model::{Object, WorkloadRole};
 use seaworthy_yaml::Node;
 
 use super::monitors::GROUP;
-use super::releases::{Release, releases};
+use super::releases::{StackRelease, releases};
 use crate::reliability::scale::scale;
 
 pub(crate) fn check(context: &SetContext) {
@@ -47,7 +47,7 @@ const PARTS: &[(&str, &str, &str)] = &[
     ("alertmanager", "alertmanagerSpec", "Alertmanager"),
 ];
 
-fn check_release(context: &SetContext, release: &Release) {
+fn check_release(context: &SetContext, release: &StackRelease) {
     for (part, spec, what) in PARTS {
         let part = release.values.get(part);
         let enabled = part.and_then(|part| part.get("enabled"));

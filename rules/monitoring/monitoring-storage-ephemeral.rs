@@ -4,9 +4,9 @@ use seaworthy_engine::{Anchor, SetContext};
 use seaworthy_model::Object;
 
 use super::monitors::GROUP;
-use super::releases::{Release, releases};
+use super::releases::{StackRelease, releases};
 use super::storage::servers;
-use crate::registry::data::Data;
+use crate::registry::data::DirectoryStorage;
 
 pub(crate) fn check(context: &SetContext) {
     let is_patched = |index: usize| context.graph().is_patched_at(index);
@@ -15,8 +15,8 @@ pub(crate) fn check(context: &SetContext) {
     }
     for server in servers(context) {
         let mark = match server.data() {
-            Some(Data::Unmounted) => Anchor::missing(server.container, "volumeMounts"),
-            Some(Data::Volume { volume, .. }) => match volume.get_written("emptyDir") {
+            Some(DirectoryStorage::Unmounted) => Anchor::missing(server.container, "volumeMounts"),
+            Some(DirectoryStorage::Volume { volume, .. }) => match volume.get_written("emptyDir") {
                 Some(field) => Anchor::Key(field),
                 None => continue,
             },
@@ -43,7 +43,7 @@ pub(crate) fn check(context: &SetContext) {
 
 /// The chart also defaults to an `emptyDir`:
 /// <https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/values.yaml>.
-fn check_release(context: &SetContext, release: &Release, is_patched: bool) -> Option<()> {
+fn check_release(context: &SetContext, release: &StackRelease, is_patched: bool) -> Option<()> {
     let values = release.values;
     let spec = values.at("/prometheus/prometheusSpec");
     let has = |field: &str| spec.is_some_and(|spec| spec.get(field).is_some());

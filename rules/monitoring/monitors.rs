@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use rustc_hash::FxHashMap;
 use seaworthy_base::budget::MAX_COMPARED;
 use seaworthy_base::value::placeholder;
-use seaworthy_model::graph::shares;
+use seaworthy_model::graph::may_share_namespace;
 use seaworthy_model::{Object, ObjectSet, Selector};
 use seaworthy_yaml::Node;
 
@@ -23,7 +23,7 @@ pub(super) enum ScrapeKind {
 
 impl ScrapeKind {
     /// Its name in messages.
-    pub(super) fn words(self) -> &'static str {
+    pub(super) fn describe(self) -> &'static str {
         match self {
             Self::Services => "Service",
             Self::Pods => "pod",
@@ -41,12 +41,12 @@ pub(super) struct Monitor<'s, 't> {
     pub(super) selector: Selector<'t>,
     /// The selector's node.
     pub(super) node: Node<'t>,
-    namespaces: Namespaces<'t>,
+    namespaces: SearchedNamespaces<'t>,
 }
 
 /// The namespaces that a monitor searches.
 #[derive(Debug)]
-enum Namespaces<'t> {
+enum SearchedNamespaces<'t> {
     Any,
     Own,
     Named(Vec<Cow<'t, str>>),
@@ -76,14 +76,14 @@ impl<'s, 't> Monitor<'s, 't> {
         };
         let node = object.root.at("/spec/selector")?;
         let selector = Selector::new(Some(node))?;
-        let is_known = !placeholder::is_unknown(node.raw()) && !node.raw().contains("$(");
+        let is_known = !placeholder::is_placeholder(node.raw()) && !node.raw().contains("$(");
         let by_name = object.root.at("/spec/namespaceSelector/matchNames");
         let namespaces = match (object.root.bool_at("/spec/namespaceSelector/any"), by_name) {
-            (Some(true), _) => Namespaces::Any,
+            (Some(true), _) => SearchedNamespaces::Any,
             (_, Some(names)) if !names.is_empty() => {
-                Namespaces::Named(names.items().map(Node::text).collect())
+                SearchedNamespaces::Named(names.items().map(Node::text).collect())
             }
-            _ => Namespaces::Own,
+            _ => SearchedNamespaces::Own,
         };
         is_known.then_some(Self {
             index,
@@ -97,18 +97,20 @@ impl<'s, 't> Monitor<'s, 't> {
 
     /// Whether it selects everything in its own namespace.
     pub(super) fn takes_all(&self) -> bool {
-        self.selector.is_empty() && matches!(self.namespaces, Namespaces::Own)
+        self.selector.is_empty() && matches!(self.namespaces, SearchedNamespaces::Own)
     }
 
     /// Whether it searches a namespace. An unknown namespace might match.
     pub(super) fn searches(&self, namespace: Option<&str>) -> bool {
         match &self.namespaces {
-            Namespaces::Any => true,
-            Namespaces::Own => shares(self.object.namespace.as_deref(), namespace),
-            Namespaces::Named(names) => namespace.is_none_or(|namespace| {
+            SearchedNamespaces::Any => true,
+            SearchedNamespaces::Own => {
+                may_share_namespace(self.object.namespace.as_deref(), namespace)
+            }
+            SearchedNamespaces::Named(names) => namespace.is_none_or(|namespace| {
                 names
                     .iter()
-                    .any(|name| name == namespace || placeholder::is_unknown(name))
+                    .any(|name| name == namespace || placeholder::is_placeholder(name))
             }),
         }
     }

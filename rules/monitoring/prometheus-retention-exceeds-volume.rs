@@ -2,13 +2,13 @@
 
 use seaworthy_base::finding::Severity;
 use seaworthy_base::value::{Quantity, duration};
-use seaworthy_engine::{Anchor, Diagnostic, SetContext};
+use seaworthy_engine::{Anchor, SetContext, ViolationBuilder};
 use seaworthy_model::Object;
 use seaworthy_yaml::Node;
 
 use super::monitors::GROUP;
 use super::storage::servers;
-use crate::registry::data::Data;
+use crate::registry::data::DirectoryStorage;
 
 pub(crate) fn check(context: &SetContext) {
     for (index, object) in context.indexed() {
@@ -23,7 +23,9 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         };
         let volume = match server.data() {
-            Some(Data::Volume { mount, .. } | Data::Template { mount }) => mount.text_at("name"),
+            Some(DirectoryStorage::Volume { mount, .. } | DirectoryStorage::Template { mount }) => {
+                mount.text_at("name")
+            }
             _ => None,
         };
         let claim = volume.and_then(|volume| context.graph().claim(server.workload, &volume));
@@ -77,7 +79,7 @@ fn violation<'c>(
     mark: Anchor,
     size: &str,
     room: &str,
-) -> Diagnostic<'c> {
+) -> ViolationBuilder<'c> {
     let object = &context.objects[index];
     let message = format!("{object} retains up to `{size}`, which fills its `{room}` volume");
     context.report((index, mark), message).case("size")

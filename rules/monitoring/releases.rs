@@ -5,7 +5,7 @@ use seaworthy_yaml::Node;
 
 /// A release of kube-prometheus-stack.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Release<'t> {
+pub(super) struct StackRelease<'t> {
     /// Its index in the set.
     pub(super) object: usize,
     /// Its values.
@@ -23,26 +23,26 @@ const VICTORIA: &str = "victoria-metrics-k8s-stack";
 /// The releases of a set that have values.
 pub(super) fn releases<'s, 't>(
     set: &'s ObjectSet<'t>,
-) -> impl Iterator<Item = Release<'t>> + use<'s, 't> {
-    of_charts(set, &[CHART])
+) -> impl Iterator<Item = StackRelease<'t>> + use<'s, 't> {
+    chart_releases(set, &[CHART])
 }
 
 /// Returns the releases that can configure Alertmanager.
 pub(super) fn alerting_releases<'s, 't>(
     set: &'s ObjectSet<'t>,
-) -> impl Iterator<Item = Release<'t>> + use<'s, 't> {
-    of_charts(set, &[CHART, VICTORIA])
+) -> impl Iterator<Item = StackRelease<'t>> + use<'s, 't> {
+    chart_releases(set, &[CHART, VICTORIA])
 }
 
-fn of_charts<'s, 't>(
+fn chart_releases<'s, 't>(
     set: &'s ObjectSet<'t>,
     charts: &'static [&'static str],
-) -> impl Iterator<Item = Release<'t>> + use<'s, 't> {
+) -> impl Iterator<Item = StackRelease<'t>> + use<'s, 't> {
     let objects = set.indexed();
     objects.filter_map(|(object, one)| {
-        let release = seaworthy_model::Release::of(one);
+        let release = seaworthy_model::ChartRelease::of(one);
         let release = release.filter(|release| charts.contains(&&*release.chart))?;
-        Some(Release {
+        Some(StackRelease {
             object,
             values: release.values?,
             has_more: !release.is_whole,

@@ -51,7 +51,7 @@ const INJECTED: &[u16] = &[15020, 15090];
 fn wrong_port<'s, 't>(context: &WorkloadContext<'s, 't>, workload: Workload<'s, 't>) -> Option<()> {
     let port = on_pods(workload, PORT)?;
     let text = port.text();
-    if placeholder::is_unknown(&text) || on_pods(workload, SCRAPE)?.text() != "true" {
+    if placeholder::is_placeholder(&text) || on_pods(workload, SCRAPE)?.text() != "true" {
         return None;
     }
     let object = context.object;

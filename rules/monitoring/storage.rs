@@ -3,11 +3,11 @@
 use seaworthy_model::{ObjectSet, Workload, WorkloadRole, role_of_image};
 use seaworthy_yaml::Node;
 
-use crate::registry::data::{Data, data_at};
+use crate::registry::data::{DirectoryStorage, data_at};
 
 /// A metrics server that runs as a plain workload.
 #[derive(Clone, Debug)]
-pub(super) struct Server<'s, 't> {
+pub(super) struct MetricsServer<'s, 't> {
     pub(super) workload: Workload<'s, 't>,
     /// The container that keeps the metrics.
     pub(super) container: Node<'t>,
@@ -28,7 +28,7 @@ const PROGRAMS: &[(&str, &str, &str)] = &[
 ];
 
 /// The servers of a set that keep metrics.
-pub(super) fn servers<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Server<'s, 't>> {
+pub(super) fn servers<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<MetricsServer<'s, 't>> {
     let long = set
         .workloads()
         .filter(|workload| workload.is_long_running());
@@ -37,7 +37,7 @@ pub(super) fn servers<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Server<'s, 't>> {
     plain.filter_map(server).collect()
 }
 
-fn server<'s, 't>(workload: Workload<'s, 't>) -> Option<Server<'s, 't>> {
+fn server<'s, 't>(workload: Workload<'s, 't>) -> Option<MetricsServer<'s, 't>> {
     workload.pod.containers().find_map(|container| {
         let image = container.image?.text();
         let path = seaworthy_base::value::ImageReference::parse(&image)?.path;
@@ -52,7 +52,7 @@ fn server<'s, 't>(workload: Workload<'s, 't>) -> Option<Server<'s, 't>> {
         let is_agent = flag_of(&arguments, "agent").is_some()
             || flag_of(&arguments, "enable-feature")
                 .is_some_and(|(_, value)| value.contains("agent"));
-        (!is_agent).then(|| Server {
+        (!is_agent).then(|| MetricsServer {
             workload,
             container: container.node,
             directory: directory.unwrap_or_else(|| (*default).to_owned()),
@@ -83,9 +83,9 @@ pub(super) fn flag_of<'t>(arguments: &[Node<'t>], name: &str) -> Option<(Node<'t
     })
 }
 
-impl<'t> Server<'_, 't> {
+impl<'t> MetricsServer<'_, 't> {
     /// Returns the storage behind the data directory.
-    pub(super) fn data(&self) -> Option<Data<'t>> {
+    pub(super) fn data(&self) -> Option<DirectoryStorage<'t>> {
         let directory = match self.directory.starts_with('/') {
             true => self.directory.clone(),
             // Relative paths start at the image's working directory.

@@ -54,5 +54,5 @@ fn names_of(certificate: &Object) -> Vec<String> {
 }
 
 fn is_open(name: &str) -> bool {
-    name.contains("$(") || placeholder::is_unknown(name)
+    name.contains("$(") || placeholder::is_placeholder(name)
 }

@@ -14,7 +14,7 @@ pub(crate) fn check(context: &SetContext) {
         let Some((node, secret)) = written_by(object) else {
             continue;
         };
-        if placeholder::is_unknown(&secret) || secret.contains("$(") || secret.is_empty() {
+        if placeholder::is_placeholder(&secret) || secret.contains("$(") || secret.is_empty() {
             continue;
         }
         let key = (&object.kind, &object.namespace, secret.clone());

@@ -24,8 +24,8 @@ pub(super) fn served<'t>(set: &ObjectSet<'t>) -> FxHashMap<SecretName<'t>, Vec<T
     let mut found: FxHashMap<SecretName<'t>, Vec<TlsUse<'t>>> = FxHashMap::default();
     for (index, object) in set.indexed() {
         let entries = match (object.group(), &*object.kind) {
-            ("networking.k8s.io", "Ingress") => of_ingress(object.root),
-            ("gateway.networking.k8s.io", "Gateway") => of_gateway(object.root),
+            ("networking.k8s.io", "Ingress") => ingress_certificates(object.root),
+            ("gateway.networking.k8s.io", "Gateway") => gateway_certificates(object.root),
             _ => continue,
         };
         for (namespace, secret, hosts) in entries {
@@ -48,10 +48,10 @@ pub(super) fn covers(name: &str, host: &str) -> bool {
 }
 
 /// An explicit namespace, a Secret, and its hostnames.
-type Entry<'t> = (Option<Cow<'t, str>>, Node<'t>, Vec<Node<'t>>);
+type SecretHosts<'t> = (Option<Cow<'t, str>>, Node<'t>, Vec<Node<'t>>);
 
 /// An entry without hosts applies to the hosts of all rules.
-fn of_ingress(root: Node<'_>) -> Vec<Entry<'_>> {
+fn ingress_certificates(root: Node<'_>) -> Vec<SecretHosts<'_>> {
     let entries = root.items_at("/spec/tls").filter_map(|entry| {
         let secret = entry.get("secretName")?;
         let mut hosts: Vec<_> = entry.items_at("/hosts").collect();
@@ -67,7 +67,7 @@ fn of_ingress(root: Node<'_>) -> Vec<Entry<'_>> {
 }
 
 /// If a listener has several certificates, each covers only some of its names.
-fn of_gateway(root: Node<'_>) -> Vec<Entry<'_>> {
+fn gateway_certificates(root: Node<'_>) -> Vec<SecretHosts<'_>> {
     let mut found = Vec::new();
     for listener in root.items_at("/spec/listeners") {
         let references: Vec<_> = listener.items_at("/tls/certificateRefs").collect();

@@ -25,7 +25,7 @@ const MAX_PER_PORT: usize = 16;
 
 /// An address that must be unique in the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-enum Address<'t> {
+enum ExposedAddress<'t> {
     NodePort(i64, Cow<'t, str>),
     ClusterIp(Cow<'t, str>),
     /// The address of a load balancer, a port of it, and its protocol.
@@ -33,13 +33,13 @@ enum Address<'t> {
 }
 
 /// An object, and where it claims an address.
-type Claim<'t> = (usize, Node<'t>);
+type AddressClaim<'t> = (usize, Node<'t>);
 
 pub(crate) fn check(context: &SetContext) {
-    let mut first: FxHashMap<Address<'_>, Claim<'_>> = FxHashMap::default();
+    let mut first: FxHashMap<ExposedAddress<'_>, AddressClaim<'_>> = FxHashMap::default();
     for (index, service) in context.of_kind("", "Service") {
         // Report only one collision, because a copied Service repeats all its addresses.
-        for (address, node) in of_service(service) {
+        for (address, node) in service_addresses(service) {
             let (other, place) = *first.entry(address.clone()).or_insert((index, node));
             if other != index {
                 check_address(context, &address, (other, place), (index, node));
@@ -50,7 +50,7 @@ pub(crate) fn check(context: &SetContext) {
     host_ports(context);
 }
 
-fn of_service<'t>(service: &Object<'t>) -> Vec<(Address<'t>, Node<'t>)> {
+fn service_addresses<'t>(service: &Object<'t>) -> Vec<(ExposedAddress<'t>, Node<'t>)> {
     let mut found = Vec::new();
     let Some(spec) = service.root.get("spec") else {
         return found;
@@ -60,7 +60,7 @@ fn of_service<'t>(service: &Object<'t>) -> Vec<(Address<'t>, Node<'t>)> {
         .filter(|node| is_address(&node.text()));
     // In a cluster export, the server assigned this address.
     if let Some(node) = address.filter(|_| !service.is_live()) {
-        found.push((Address::ClusterIp(node.text()), node));
+        found.push((ExposedAddress::ClusterIp(node.text()), node));
     }
     let ports: Vec<_> = spec.items_at("ports").collect();
     let protocol = |port: &Node<'t>| {
@@ -70,8 +70,9 @@ fn of_service<'t>(service: &Object<'t>) -> Vec<(Address<'t>, Node<'t>)> {
     for port in &ports {
         let node = port.get("nodePort").filter(|node| node.as_i64() != Some(0));
         let number = node.and_then(|node| Some((node, node.as_i64()?)));
-        found
-            .extend(number.map(|(node, number)| (Address::NodePort(number, protocol(port)), node)));
+        found.extend(
+            number.map(|(node, number)| (ExposedAddress::NodePort(number, protocol(port)), node)),
+        );
     }
     let annotations = service.root.at("/metadata/annotations");
     let asked = ADDRESS_ANNOTATIONS
@@ -87,7 +88,10 @@ fn of_service<'t>(service: &Object<'t>) -> Vec<(Address<'t>, Node<'t>)> {
             found.extend(ports.iter().filter_map(|port| {
                 let number = port.get("port")?.text();
                 let address = Cow::Owned(address.to_owned());
-                Some((Address::LoadBalancer(address, number, protocol(port)), node))
+                Some((
+                    ExposedAddress::LoadBalancer(address, number, protocol(port)),
+                    node,
+                ))
             }));
         }
     }
@@ -98,26 +102,26 @@ fn of_service<'t>(service: &Object<'t>) -> Vec<(Address<'t>, Node<'t>)> {
 /// (<https://kube-vip.io/docs/usage/kubernetes-services/#using-dhcp-for-load-balancers-experimental>).
 fn is_address(text: &str) -> bool {
     let address = text.parse::<std::net::IpAddr>();
-    address.is_ok_and(|address| !address.is_unspecified()) && !placeholder::is_unknown(text)
+    address.is_ok_and(|address| !address.is_unspecified()) && !placeholder::is_placeholder(text)
 }
 
 fn check_address(
     context: &SetContext,
-    address: &Address,
-    (other, place): Claim,
-    (index, node): Claim,
+    address: &ExposedAddress,
+    (other, place): AddressClaim,
+    (index, node): AddressClaim,
 ) {
     let name = &context.objects[other].name;
     let (case, message) = match address {
-        Address::NodePort(port, _) => (
+        ExposedAddress::NodePort(port, _) => (
             "node-port",
             format!("node port `{port}` is already used by Service `{name}`"),
         ),
-        Address::ClusterIp(address) => (
+        ExposedAddress::ClusterIp(address) => (
             "cluster-ip",
             format!("address `{address}` is already used by Service `{name}`"),
         ),
-        Address::LoadBalancer(address, port, _) => (
+        ExposedAddress::LoadBalancer(address, port, _) => (
             "load-balancer-ip",
             format!("port `{port}` of `{address}` is already used by Service `{name}`"),
         ),
@@ -137,7 +141,7 @@ fn check_address(
 
 /// Ports of a node that two workloads claim, of which at least one runs on every node.
 fn host_ports(context: &SetContext) {
-    let mut claims: FxHashMap<(i64, Cow<'_, str>), Vec<Claim<'_>>> = FxHashMap::default();
+    let mut claims: FxHashMap<(i64, Cow<'_, str>), Vec<AddressClaim<'_>>> = FxHashMap::default();
     for workload in context
         .workloads()
         .filter(|workload| workload.is_long_running())
@@ -218,7 +222,12 @@ fn has_other_address<'t>(
     one.is_some() && other.is_some() && one != other
 }
 
-fn check_port(context: &SetContext, port: i64, (other, place): Claim, (index, node): Claim) {
+fn check_port(
+    context: &SetContext,
+    port: i64,
+    (other, place): AddressClaim,
+    (index, node): AddressClaim,
+) {
     let object = &context.objects[other];
     let message = format!("host port `{port}` is already used by {object}");
     let violation = context

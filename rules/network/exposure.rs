@@ -1,6 +1,6 @@
 //! Finds the paths from outside the cluster to a workload.
 
-use seaworthy_engine::{Diagnostic, ObjectContext, label_in};
+use seaworthy_engine::{ObjectContext, ViolationBuilder, label_in};
 use seaworthy_model::graph::Route;
 use seaworthy_model::{Object, ObjectSet, Workload};
 use seaworthy_yaml::Node;
@@ -67,7 +67,7 @@ pub(super) fn violation<'c>(
     node: Node,
     exposure: &Exposure,
     what: &str,
-) -> Diagnostic<'c> {
+) -> ViolationBuilder<'c> {
     let entry = &context.objects[exposure.entry];
     let places = exposure.way.iter();
     let labels = places.map(|(object, node, words)| label_in(context, *object, *node, words));

@@ -78,7 +78,8 @@ fn snippet(context: &ObjectContext, node: Node, name: &str, text: &str) {
 /// Returns the first character that ingress-nginx rejects in an authentication URL (`URLWithNginxVariableRegex` in its
 /// annotation parser; validation is on by default).
 fn refused(key: &str, text: &str) -> Option<char> {
-    let is_asked = key == "nginx.ingress.kubernetes.io/auth-url" && !placeholder::is_unknown(text);
+    let is_asked =
+        key == "nginx.ingress.kubernetes.io/auth-url" && !placeholder::is_placeholder(text);
     let is_allowed = |c: &char| c.is_ascii_alphanumeric() || "-._~/:, ?&=$".contains(*c);
     let mut others = text.trim().chars().filter(|c| !is_allowed(c));
     others.next().filter(|_| is_asked)
@@ -87,9 +88,9 @@ fn refused(key: &str, text: &str) -> Option<char> {
 /// Whether the text is a valid `Host` header or an NGINX variable. ingress-nginx copies it unchanged.
 fn is_host(text: &str) -> bool {
     let may_stand = |c: char| c.is_ascii_alphanumeric() || "-._:[]$".contains(c);
-    placeholder::is_unknown(text) || text.trim().chars().all(may_stand)
+    placeholder::is_placeholder(text) || text.trim().chars().all(may_stand)
 }
 
 fn breaks_out(text: &str) -> bool {
-    text.contains(['\n', '\r', '"', '\'', '{', '}', ';']) && !placeholder::is_unknown(text)
+    text.contains(['\n', '\r', '"', '\'', '{', '}', ';']) && !placeholder::is_placeholder(text)
 }

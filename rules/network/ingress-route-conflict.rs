@@ -24,17 +24,17 @@ const SHARING: &[&str] = &[
 const MAX_PATHS: usize = 1024;
 
 /// Class or Gateway, host, path and path type.
-type Key<'t> = (Cow<'t, str>, Cow<'t, str>, Cow<'t, str>, Cow<'t, str>);
+type RouteKey<'t> = (Cow<'t, str>, Cow<'t, str>, Cow<'t, str>, Cow<'t, str>);
 
 /// One path of an object.
 struct Path<'t> {
-    key: Key<'t>,
+    key: RouteKey<'t>,
     node: Node<'t>,
     backend: String,
 }
 
 pub(crate) fn check(context: &SetContext) {
-    let mut first: FxHashMap<Key<'_>, (usize, Node<'_>, String)> = FxHashMap::default();
+    let mut first: FxHashMap<RouteKey<'_>, (usize, Node<'_>, String)> = FxHashMap::default();
     for (index, object) in context.indexed() {
         let is_shared = SHARING.iter().any(|key| object.annotation(key).is_some());
         if is_shared || context.graph().is_patched_at(index) {
@@ -64,19 +64,19 @@ fn violation(context: &SetContext, (other, place): (usize, Node), index: usize, 
 
 fn paths<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
     match (object.intended_group(), &*object.kind) {
-        ("networking.k8s.io", "Ingress") => of_ingress(object),
-        ("gateway.networking.k8s.io", "HTTPRoute") => of_route(object),
+        ("networking.k8s.io", "Ingress") => ingress_paths(object),
+        ("gateway.networking.k8s.io", "HTTPRoute") => route_paths(object),
         _ => Vec::new(),
     }
 }
 
-fn is_known(key: &Key) -> bool {
+fn is_known(key: &RouteKey) -> bool {
     ![&key.0, &key.1, &key.2]
         .iter()
-        .any(|part| placeholder::is_unknown(part))
+        .any(|part| placeholder::is_placeholder(part))
 }
 
-fn of_ingress<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
+fn ingress_paths<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
     let class = class(object.root).map(Node::text).unwrap_or_default();
     let rules = object.root.items_at("/spec/rules");
     let paths = rules.flat_map(|rule| {
@@ -97,7 +97,7 @@ fn of_ingress<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
 }
 
 /// Skips matches with conditions other than the path, because they can separate the requests.
-fn of_route<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
+fn route_paths<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
     let mut found = Vec::new();
     let parents: Vec<String> = object
         .root

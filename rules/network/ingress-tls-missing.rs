@@ -57,7 +57,7 @@ pub(crate) fn check(context: &ObjectContext) {
         .flat_map(|entry| entry.items_at("hosts"))
         .map(|host| host.text().to_ascii_lowercase())
         .collect();
-    if covered.iter().any(|host| placeholder::is_unknown(host)) {
+    if covered.iter().any(|host| placeholder::is_placeholder(host)) {
         return;
     }
     let rules = context.node.items_at("/spec/rules");
@@ -74,7 +74,7 @@ pub(crate) fn check(context: &ObjectContext) {
         let is_covered = covered.iter().any(|pattern| covers(pattern, &name));
         // No certificate authority serves a name without a dot, or a top-level domain that ends in a digit.
         let is_private = !name.contains('.') || name.ends_with(|c: char| c.is_ascii_digit());
-        if is_private || placeholder::is_unknown(&name) || is_ignored || is_covered {
+        if is_private || placeholder::is_placeholder(&name) || is_ignored || is_covered {
             continue;
         }
         let message = format!("{} serves host `{text}` without TLS", context.object);
@@ -99,11 +99,11 @@ fn ends_elsewhere(object: &Object) -> bool {
         let is_listed = TLS_ELSEWHERE.iter().any(|prefix| key.starts_with(prefix));
         let is_secure_entry =
             key == "traefik.ingress.kubernetes.io/router.entrypoints" && value.contains("secure");
-        (is_listed && value != "false") || is_secure_entry || placeholder::is_unknown(&key)
+        (is_listed && value != "false") || is_secure_entry || placeholder::is_placeholder(&key)
     });
     by_annotation
         || class(object.root).map(Node::text).is_some_and(|class| {
-            CLASSES_ELSEWHERE.contains(&&*class) || placeholder::is_unknown(&class)
+            CLASSES_ELSEWHERE.contains(&&*class) || placeholder::is_placeholder(&class)
         })
 }
 

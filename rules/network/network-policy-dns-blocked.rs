@@ -56,8 +56,8 @@ fn allows(rule: Node, policy: &Object) -> bool {
 /// Whether a port is DNS over UDP. A named port or placeholder might be.
 fn is_dns(port: Node) -> bool {
     let protocol = port.text_at("protocol");
-    let is_udp =
-        protocol.is_some_and(|protocol| protocol == "UDP" || placeholder::is_unknown(&protocol));
+    let is_udp = protocol
+        .is_some_and(|protocol| protocol == "UDP" || placeholder::is_placeholder(&protocol));
     is_udp && is_dns_number(port)
 }
 

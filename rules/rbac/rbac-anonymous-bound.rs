@@ -76,7 +76,7 @@ impl BroadSubject {
         }
     }
 
-    fn words(self) -> &'static str {
+    fn describe(self) -> &'static str {
         match self {
             Self::Anonymous => "unauthenticated users",
             Self::Users => "every user and pod",
@@ -116,7 +116,7 @@ fn evaluate(
         "{} `{}` grants a{powerful} role to {}",
         binding.kind,
         binding.name,
-        broad_subject.words()
+        broad_subject.describe()
     );
     let role = binding.root.at("/roleRef/name");
     context

@@ -138,7 +138,7 @@ fn broad_subject_name(subject: Node) -> Option<String> {
             let namespace = subject.text_or_empty("namespace");
             let place = match &*namespace {
                 "" => "the namespace".to_owned(),
-                unknown if placeholder::is_unknown(unknown) => "the namespace".to_owned(),
+                unknown if placeholder::is_placeholder(unknown) => "the namespace".to_owned(),
                 namespace => format!("`{namespace}`"),
             };
             Some(format!("the `default` ServiceAccount of {place}"))

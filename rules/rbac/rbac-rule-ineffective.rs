@@ -4,14 +4,14 @@ use std::borrow::Cow;
 
 use seaworthy_base::value::near::nearest;
 use seaworthy_base::value::placeholder;
-use seaworthy_engine::{Diagnostic, ObjectContext};
+use seaworthy_engine::{ObjectContext, ViolationBuilder};
 use seaworthy_model::access;
 use seaworthy_yaml::Node;
 
 use super::{built_in, roles};
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
-    let rule = Rule::of(context.node)?;
+    let rule = ResourceRule::of(context.node)?;
     let object = context.object;
     if let Some(name) = roles::pattern_among_names(context.node).filter(|_| rule.is_by_name()) {
         let pattern = name.text();
@@ -38,13 +38,13 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
 }
 
 /// A rule about resources.
-struct Rule<'t> {
+struct ResourceRule<'t> {
     groups: Vec<Node<'t>>,
     resources: Vec<Node<'t>>,
     verbs: Vec<Node<'t>>,
 }
 
-impl<'t> Rule<'t> {
+impl<'t> ResourceRule<'t> {
     fn of(node: Node<'t>) -> Option<Self> {
         let list = |key| Some(node.get(key)?.items().collect::<Vec<_>>());
         let rule = Self {
@@ -60,7 +60,7 @@ impl<'t> Rule<'t> {
         let all = self.groups.iter().chain(&self.resources).chain(&self.verbs);
         let mut all = all.map(|node| node.text());
         self.groups.iter().any(|group| group.text() == "*")
-            || all.any(|text| placeholder::is_unknown(&text))
+            || all.any(|text| placeholder::is_placeholder(&text))
     }
 
     /// Whether the rule covers built-in groups.
@@ -82,7 +82,10 @@ impl<'t> Rule<'t> {
     }
 
     /// Reports an invalid group, unless another group grants all the resources.
-    fn misspelled_group<'c>(&self, context: &'c ObjectContext<'_, 't>) -> Option<Diagnostic<'c>> {
+    fn misspelled_group<'c>(
+        &self,
+        context: &'c ObjectContext<'_, 't>,
+    ) -> Option<ViolationBuilder<'c>> {
         let (node, meant) = self
             .groups
             .iter()
@@ -147,7 +150,10 @@ impl<'t> Rule<'t> {
     }
 
     /// Reports singulars, kind names and misspelled subresources.
-    fn misspelled_resources<'c>(&self, context: &'c ObjectContext<'_, 't>) -> Vec<Diagnostic<'c>> {
+    fn misspelled_resources<'c>(
+        &self,
+        context: &'c ObjectContext<'_, 't>,
+    ) -> Vec<ViolationBuilder<'c>> {
         let misspelled = |resource: &Node<'t>| {
             let text = resource.text();
             let (name, subresource) = parts(&text);

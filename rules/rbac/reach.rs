@@ -12,20 +12,20 @@ use seaworthy_model::access::{
 use seaworthy_model::{Object, ObjectSet};
 use seaworthy_yaml::Node;
 
-use super::takeover::{Control, control, takeover};
+use super::takeover::{ControlledAccounts, control, takeover};
 
 /// Namespace and name of a ServiceAccount.
-pub(super) type Account<'t> = (Cow<'t, str>, Cow<'t, str>);
+pub(super) type AccountName<'t> = (Cow<'t, str>, Cow<'t, str>);
 
 /// The accounts that can take over the cluster.
-pub(super) struct Reach<'t> {
+pub(super) struct TakeoverReach<'t> {
     powers: Vec<Takeover<'t>>,
-    by_account: FxHashMap<Account<'t>, usize>,
+    by_account: FxHashMap<AccountName<'t>, usize>,
 }
 
 /// The permission that lets an account take over the cluster.
 pub(super) struct Takeover<'t> {
-    account: Account<'t>,
+    account: AccountName<'t>,
     /// The rule's case: `cluster-admin`, `takeover`, or `escalation` through another account.
     pub(super) case: &'static str,
     /// The method, for the message.
@@ -36,8 +36,8 @@ pub(super) struct Takeover<'t> {
 }
 
 /// A permission to act as other accounts in a namespace.
-struct Step<'t> {
-    account: Account<'t>,
+struct Impersonation<'t> {
+    account: AccountName<'t>,
     words: &'static str,
     labels: Vec<Label>,
 }
@@ -45,14 +45,14 @@ struct Step<'t> {
 /// The steps into a namespace: to any of its accounts, and to accounts with running pods.
 #[derive(Default)]
 struct Steps<'t> {
-    to_accounts: Vec<Step<'t>>,
-    to_pods: Vec<Step<'t>>,
+    to_accounts: Vec<Impersonation<'t>>,
+    to_pods: Vec<Impersonation<'t>>,
 }
 
 /// Maximum number of labels in a finding.
 const MAX_STEPS: usize = 12;
 
-impl<'t> Reach<'t> {
+impl<'t> TakeoverReach<'t> {
     pub(super) fn of(set: &ObjectSet<'t>) -> Self {
         let access = Access::of(set);
         let mut reach = Self {
@@ -105,7 +105,7 @@ impl<'t> Reach<'t> {
     fn evaluate(
         &mut self,
         access: &Access<'_, 't>,
-        account: Account<'t>,
+        account: AccountName<'t>,
         steps: &mut FxHashMap<Cow<'t, str>, Steps<'t>>,
     ) {
         let (namespace, name) = &account;
@@ -113,7 +113,7 @@ impl<'t> Reach<'t> {
         let own = format!("system:serviceaccounts:{namespace}");
         let groups = ["system:serviceaccounts", &own, "system:authenticated"];
         let mut worst: Option<(&str, &str, Vec<Label>)> = None;
-        let mut taken: Vec<(Cow<'t, str>, Control, Vec<Label>)> = Vec::new();
+        let mut taken: Vec<(Cow<'t, str>, ControlledAccounts, Vec<Label>)> = Vec::new();
         for (binding, _) in access.bindings(&user, &groups) {
             let is_everywhere = binding.kind == "ClusterRoleBinding";
             for (right, labels) in permissions(access, binding) {
@@ -141,10 +141,10 @@ impl<'t> Reach<'t> {
         for (place, control, labels) in taken {
             let into = steps.entry(place).or_default();
             let (list, words) = match control {
-                Control::Accounts(words) => (&mut into.to_accounts, words),
-                Control::Pods(words) => (&mut into.to_pods, words),
+                ControlledAccounts::Accounts(words) => (&mut into.to_accounts, words),
+                ControlledAccounts::Pods(words) => (&mut into.to_pods, words),
             };
-            list.push(Step {
+            list.push(Impersonation {
                 account: account.clone(),
                 words,
                 labels,
@@ -161,7 +161,7 @@ impl<'t> Reach<'t> {
     /// Searches backward from privileged accounts to those that can act as them, shortest path first.
     fn follow(
         &mut self,
-        running: &FxHashSet<Account<'t>>,
+        running: &FxHashSet<AccountName<'t>>,
         mut steps: FxHashMap<Cow<'t, str>, Steps<'t>>,
     ) {
         let mut pending: VecDeque<_> = (0..self.powers.len()).collect();
@@ -208,10 +208,10 @@ impl Permission<'_> {
         }
     }
 
-    fn control(&self) -> Option<Control> {
+    fn control(&self) -> Option<ControlledAccounts> {
         match self {
             Self::Rule(rule) => control(*rule),
-            Self::Everything | Self::Editing => Some(Control::Accounts("creating pods")),
+            Self::Everything | Self::Editing => Some(ControlledAccounts::Accounts("creating pods")),
         }
     }
 }
@@ -246,7 +246,7 @@ fn permissions<'t>(
 }
 
 /// Returns every account that the set refers to, in sorted order.
-fn accounts<'t>(set: &ObjectSet<'t>) -> BTreeSet<Account<'t>> {
+fn accounts<'t>(set: &ObjectSet<'t>) -> BTreeSet<AccountName<'t>> {
     let declared = set
         .objects
         .iter()
@@ -264,7 +264,7 @@ fn accounts<'t>(set: &ObjectSet<'t>) -> BTreeSet<Account<'t>> {
 }
 
 /// The accounts that pods of the set run under.
-fn running<'t>(set: &ObjectSet<'t>) -> FxHashSet<Account<'t>> {
+fn running<'t>(set: &ObjectSet<'t>) -> FxHashSet<AccountName<'t>> {
     let accounts = set.workloads().filter_map(|workload| {
         let name = workload.pod.account().map_or("default".into(), Node::text);
         Some((workload.object.namespace.clone()?, name))

@@ -54,7 +54,7 @@ pub(crate) fn takeover(rule: Node) -> Option<(&'static str, &'static str)> {
 
 /// The accounts that a namespaced rule lets its subject act as.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Control {
+pub(super) enum ControlledAccounts {
     /// Any account in the namespace.
     Accounts(&'static str),
     /// Accounts with running pods.
@@ -62,18 +62,18 @@ pub(super) enum Control {
 }
 
 /// Returns the control that a rule gives over its namespace's accounts.
-pub(super) fn control(rule: Node) -> Option<Control> {
+pub(super) fn control(rule: Node) -> Option<ControlledAccounts> {
     let rbac = "rbac.authorization.k8s.io";
     if starts_pods(rule) {
-        Some(Control::Accounts("creating pods"))
+        Some(ControlledAccounts::Accounts("creating pods"))
     } else if may(rule, &["create"], "", "serviceaccounts/token") {
-        Some(Control::Accounts("creating tokens"))
+        Some(ControlledAccounts::Accounts("creating tokens"))
     } else if may(rule, &["impersonate"], "", "serviceaccounts") {
-        Some(Control::Accounts("acting"))
+        Some(ControlledAccounts::Accounts("acting"))
     } else if may(rule, &["escalate"], rbac, "roles") {
-        Some(Control::Accounts("escalating to act"))
+        Some(ControlledAccounts::Accounts("escalating to act"))
     } else if may(rule, &["get", "create"], "", "pods/exec") {
-        Some(Control::Pods("running commands"))
+        Some(ControlledAccounts::Pods("running commands"))
     } else {
         None
     }

@@ -4,15 +4,15 @@ use seaworthy_engine::{Anchor, ObjectContext, SetContext};
 use seaworthy_model::{Workload, access};
 use seaworthy_yaml::Node;
 
-use super::reach::Reach;
-use crate::security::account::Accounts;
+use super::reach::TakeoverReach;
+use crate::security::account::AccountIndex;
 
 pub(crate) fn check(context: &SetContext) {
     if !context.objects.iter().any(access::is_binding) {
         return;
     }
-    let reach = Reach::of(context);
-    let accounts = Accounts::of(context);
+    let reach = TakeoverReach::of(context);
+    let accounts = AccountIndex::of(context);
     for pod in context.each_pod() {
         evaluate(&pod, pod.workload, &reach, &accounts);
     }
@@ -21,8 +21,8 @@ pub(crate) fn check(context: &SetContext) {
 fn evaluate<'t>(
     context: &ObjectContext<'_, 't>,
     workload: Workload<'_, 't>,
-    reach: &Reach<'t>,
-    accounts: &Accounts<'_, 't>,
+    reach: &TakeoverReach<'t>,
+    accounts: &AccountIndex<'_, 't>,
 ) -> Option<()> {
     let account = workload.pod.account();
     let name = account.map_or("default".into(), Node::text);

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use rustc_hash::{FxHashMap, FxHashSet};
 use seaworthy_base::span::Span;
 use seaworthy_base::value::placeholder;
-use seaworthy_engine::{Anchor, ContainerContext, Diagnostic};
+use seaworthy_engine::{Anchor, ContainerContext, ViolationBuilder};
 use seaworthy_model::ObjectSet;
 use seaworthy_yaml::Node;
 
@@ -28,7 +28,7 @@ pub(crate) fn check(context: &ContainerContext) {
         .iter()
         .map(|variable| variable.text_or_empty("name"))
         .collect();
-    if names.iter().any(|name| placeholder::is_unknown(name)) {
+    if names.iter().any(|name| placeholder::is_placeholder(name)) {
         return;
     }
     let imported = EnvImports::of(context);
@@ -76,7 +76,7 @@ pub(crate) fn check(context: &ContainerContext) {
     }
 }
 
-fn undefined<'c>(context: &'c ContainerContext, mark: Anchor, name: &str) -> Diagnostic<'c> {
+fn undefined<'c>(context: &'c ContainerContext, mark: Anchor, name: &str) -> ViolationBuilder<'c> {
     let container = context.container;
     let message = format!("{container} uses the undefined variable `$({name})`");
     context.report(mark, message).case("undefined")
@@ -150,7 +150,7 @@ fn keys_of(
     let entries = object.root.each_of(["data", "stringData"]);
     let keys = entries.flat_map(Node::entries).filter_map(Node::key_text);
     let keys: Vec<String> = keys.take(MAX_IMPORTED + 1).map(Cow::into_owned).collect();
-    let is_known = !keys.is_empty() && !keys.iter().any(|key| placeholder::is_unknown(key));
+    let is_known = !keys.is_empty() && !keys.iter().any(|key| placeholder::is_placeholder(key));
     is_known.then_some(keys)
 }
 

@@ -77,12 +77,12 @@ fn on_gateway<'t>(
     let section = parent.get("sectionName");
     let meant = |listener: &&Node<'t>| {
         let own = listener.text_or_empty("name");
-        section.is_none_or(|section| own == section.text() || placeholder::is_unknown(&own))
+        section.is_none_or(|section| own == section.text() || placeholder::is_placeholder(&own))
     };
     let meant: Vec<_> = listeners.iter().filter(meant).collect();
     if let Some(section) = section.filter(|_| meant.is_empty()) {
         let own = section.text();
-        let is_known = !placeholder::is_unknown(&own);
+        let is_known = !placeholder::is_placeholder(&own);
         if is_known {
             let message = format!("Gateway `{name}` has no listener `{own}`");
             context
@@ -139,7 +139,7 @@ fn to_service<'t>(
     if let Some(port) = backend.get("port") {
         let wanted = port.text();
         let has = |(_, service): &(usize, &Object)| has_port(service, &wanted);
-        if !placeholder::is_unknown(&wanted)
+        if !placeholder::is_placeholder(&wanted)
             && !services.iter().any(has)
             && !graph.is_patched_at(*other)
         {
@@ -179,7 +179,7 @@ fn has_port(service: &Object, wanted: &str) -> bool {
         .items_at("/spec/ports")
         .filter_map(|port| port.get("port"));
     kind.as_deref() == Some("ExternalName")
-        || ports.any(|port| port.text() == wanted || placeholder::is_unknown(&port.text()))
+        || ports.any(|port| port.text() == wanted || placeholder::is_placeholder(&port.text()))
 }
 
 /// Whether a ReferenceGrant allows routes of this kind and namespace.
@@ -194,7 +194,7 @@ fn is_granted(context: &ObjectContext, route: &Object, there: &str) -> bool {
             from.text_at("kind").is_some_and(|kind| kind == route.kind)
                 && namespace.is_some_and(|namespace| {
                     Some(&*namespace) == route.namespace.as_deref()
-                        || placeholder::is_unknown(&namespace)
+                        || placeholder::is_placeholder(&namespace)
                 })
         })
     })

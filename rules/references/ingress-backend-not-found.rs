@@ -65,7 +65,8 @@ fn evaluate<'t>(
     let port = port?;
     let text = port.text();
     let has = |(_, service): &(usize, &Object)| has_port(service, &text);
-    if placeholder::is_unknown(&text) || services.iter().any(has) || graph.is_patched_at(*first) {
+    if placeholder::is_placeholder(&text) || services.iter().any(has) || graph.is_patched_at(*first)
+    {
         return None;
     }
     let ports = service.root.at("/spec/ports");
@@ -101,7 +102,7 @@ fn has_port(service: &Object, wanted: &str) -> bool {
         || ports.any(|port| {
             ["port", "name"].iter().any(|key| {
                 let value = port.get(key).map(Node::text);
-                value.is_some_and(|value| value == wanted || placeholder::is_unknown(&value))
+                value.is_some_and(|value| value == wanted || placeholder::is_placeholder(&value))
             })
         })
 }

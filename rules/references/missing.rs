@@ -2,7 +2,7 @@
 
 use seaworthy_base::finding::{ObjectName, Severity};
 use seaworthy_base::value::placeholder;
-use seaworthy_engine::{Diagnostic, SetContext};
+use seaworthy_engine::{SetContext, ViolationBuilder};
 use seaworthy_model::graph::{MissingReason, ObjectRef};
 use seaworthy_yaml::Node;
 
@@ -12,10 +12,10 @@ pub(crate) fn missing<'c, 't>(
     index: usize,
     node: Node<'t>,
     wanted: ObjectRef,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let ObjectRef { kind, name, .. } = wanted;
     // `$(name)` is a variable of kustomize.
-    if name.is_empty() || name.contains("$(") || placeholder::is_unknown(name) {
+    if name.is_empty() || name.contains("$(") || placeholder::is_placeholder(name) {
         return None;
     }
     let absence = context.graph().absence(wanted)?;

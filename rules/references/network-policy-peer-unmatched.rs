@@ -1,7 +1,7 @@
 //! NetworkPolicy peers that match nothing.
 
 use seaworthy_base::finding::Confidence;
-use seaworthy_engine::{Diagnostic, ObjectContext};
+use seaworthy_engine::{ObjectContext, ViolationBuilder};
 use seaworthy_model::{Object, Selector};
 use seaworthy_yaml::Node;
 
@@ -38,7 +38,7 @@ fn pod<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     policy: &Object,
     node: Node<'t>,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let graph = context.graph();
     let namespace = policy.namespace.as_deref();
     let selector = known(node)?;
@@ -59,7 +59,10 @@ fn pod<'c, 't>(
     })
 }
 
-fn namespace<'c, 't>(context: &'c ObjectContext<'_, 't>, node: Node<'t>) -> Option<Diagnostic<'c>> {
+fn namespace<'c, 't>(
+    context: &'c ObjectContext<'_, 't>,
+    node: Node<'t>,
+) -> Option<ViolationBuilder<'c>> {
     let selector = known(node)?;
     let graph = context.graph();
     let mut namespaces = graph

@@ -5,14 +5,14 @@ use std::borrow::Cow;
 use seaworthy_base::finding::Severity;
 use seaworthy_engine::ObjectContext;
 use seaworthy_model::graph::{ObjectRef, custom_references, is_usual_class};
-use seaworthy_model::{Object, every};
+use seaworthy_model::{Object, select_all};
 use seaworthy_yaml::Node;
 
 use super::MAX_TARGETS;
 use super::missing::{missing, name_of};
 
 /// A reference to an object.
-struct ObjectReference<'t> {
+struct ReferenceTarget<'t> {
     /// The rule's case.
     case: &'static str,
     node: Node<'t>,
@@ -42,7 +42,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn evaluate<'t>(context: &ObjectContext<'_, 't>, named: &ObjectReference<'t>) -> Option<()> {
+fn evaluate<'t>(context: &ObjectContext<'_, 't>, named: &ReferenceTarget<'t>) -> Option<()> {
     let name = named.node.text();
     let wanted = ObjectRef::new(
         (&named.group, &named.kind),
@@ -120,7 +120,7 @@ fn other_scope_kind(kind: &str) -> Option<&'static str> {
 }
 
 /// Returns the object's references, except those that other rules check.
-fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<ObjectReference<'t>> {
+fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<ReferenceTarget<'t>> {
     let mut found = Vec::new();
     for field in FIELDS {
         let is_listed =
@@ -131,7 +131,7 @@ fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<ObjectReference<
             is_listed.then_some(object.root)
         };
         if let Some(root) = root {
-            let nodes = every(root, field.pointer).into_iter();
+            let nodes = select_all(root, field.pointer).into_iter();
             found.extend(nodes.filter_map(|node| field.read(object, node)));
         }
     }
@@ -142,7 +142,7 @@ fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<ObjectReference<
     // Other rules check the references of the pod.
     let custom =
         custom_references(object).filter(|it| !pod.is_some_and(|pod| pod.contains(it.name.id())));
-    found.extend(custom.map(|reference| ObjectReference {
+    found.extend(custom.map(|reference| ReferenceTarget {
         case: match reference.group {
             "cert-manager.io" => "issuer",
             "external-secrets.io" => "secret-store",
@@ -157,20 +157,20 @@ fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<ObjectReference<
     found
 }
 
-const FIELDS: &[ReferenceField] = table!("references");
+const FIELDS: &[ReferenceRow] = table!("references");
 
 /// A field that refers to another object. `tables/checks/references.yaml` describes the columns.
-struct ReferenceField {
+struct ReferenceRow {
     case: &'static str,
     group: &'static str,
     kind: &'static str,
     pointer: &'static str,
     to: &'static str,
-    form: Form,
+    form: ReferenceForm,
 }
 
 /// How a reference is written.
-enum Form {
+enum ReferenceForm {
     /// The name of a cluster-scoped object.
     ClusterName,
     /// The name of an object in the same namespace.
@@ -181,15 +181,15 @@ enum Form {
     Typed,
 }
 
-impl ReferenceField {
-    fn read<'t>(&self, object: &Object<'t>, field: Node<'t>) -> Option<ObjectReference<'t>> {
+impl ReferenceRow {
+    fn read<'t>(&self, object: &Object<'t>, field: Node<'t>) -> Option<ReferenceTarget<'t>> {
         let (group, kind) = self.to.split_once('/')?;
         let (mut kind, own) = (Cow::from(kind), object.namespace.clone());
         let (node, namespace) = match self.form {
-            Form::ClusterName => (field, None),
-            Form::LocalName => (field, own),
-            Form::Qualified => (field.get("name")?, Some(field.text_at("namespace")?)),
-            Form::Typed => {
+            ReferenceForm::ClusterName => (field, None),
+            ReferenceForm::LocalName => (field, own),
+            ReferenceForm::Qualified => (field.get("name")?, Some(field.text_at("namespace")?)),
+            ReferenceForm::Typed => {
                 kind = field.text_at("kind").unwrap_or(kind);
                 let namespace = field.text_at("namespace").or(own);
                 (
@@ -200,7 +200,7 @@ impl ReferenceField {
         };
         // Argo CD creates the project `default`.
         let is_given = kind == "AppProject" && node.text() == "default";
-        (!is_given && !node.text().is_empty()).then_some(ObjectReference {
+        (!is_given && !node.text().is_empty()).then_some(ReferenceTarget {
             case: self.case,
             node,
             group: group.into(),

@@ -43,8 +43,9 @@ fn evaluate<'t>(context: &ObjectContext<'_, 't>, index: usize, reference: &Refer
     for node in reference.keys().take(MAX_TARGETS) {
         let key = node.text();
         let is_lacking = named.iter().all(|(_, object)| lacks(object, &key));
-        let is_known =
-            !placeholder::is_unknown(&key) && !graph.is_made(wanted) && !graph.is_set_by_job(&key);
+        let is_known = !placeholder::is_placeholder(&key)
+            && !graph.is_made(wanted)
+            && !graph.is_set_by_job(&key);
         if is_lacking && is_known && !graph.is_patched_at(*first) {
             let message = format!("{} `{name}` has no key `{key}`", wanted.kind);
             context
@@ -67,7 +68,7 @@ fn lacks(object: &Object, key: &str) -> bool {
     let is_token = object
         .annotation("kubernetes.io/service-account.name")
         .is_some();
-    let may_be = |other: &str| other == key || other == MAP || placeholder::is_unknown(other);
+    let may_be = |other: &str| other == key || other == MAP || placeholder::is_placeholder(other);
     let is_generated = object.annotation(GENERATED).is_some_and(|list| {
         list.split(',')
             .take(MAX_TARGETS)

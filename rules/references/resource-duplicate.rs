@@ -51,11 +51,11 @@ fn is_named(object: &Object) -> bool {
         let mut keys = groups.iter().map(|group| format!("{group}/{selector}"));
         keys.any(|key| object.annotation(&key).is_some())
     });
-    let is_unknown = placeholder::is_unknown(&object.name)
+    let is_unknown = placeholder::is_placeholder(&object.name)
         || object
             .namespace
             .as_deref()
-            .is_some_and(placeholder::is_unknown);
+            .is_some_and(placeholder::is_placeholder);
     name && !object.name.is_empty() && !is_hook && !is_selective && !is_unknown
 }
 

@@ -31,11 +31,11 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Kinds and names.
-type Named<'t> = FxHashSet<(&'t str, Cow<'t, str>)>;
+type KindsAndNames<'t> = FxHashSet<(&'t str, Cow<'t, str>)>;
 
 /// Returns the references of all pods, regardless of namespace.
-fn named_by_pods<'t>(set: &ObjectSet<'t>) -> Named<'t> {
-    let mut found = Named::default();
+fn named_by_pods<'t>(set: &ObjectSet<'t>) -> KindsAndNames<'t> {
+    let mut found = KindsAndNames::default();
     for workload in set.workloads() {
         let references = &workload.pod.references;
         let names = references
@@ -46,12 +46,12 @@ fn named_by_pods<'t>(set: &ObjectSet<'t>) -> Named<'t> {
     found
 }
 
-fn is_among(named: &Named, object: &Object) -> bool {
+fn is_among(named: &KindsAndNames, object: &Object) -> bool {
     named.contains(&(&*object.kind, Cow::Borrowed(&*object.name)))
 }
 
 /// Reports unmounted claims.
-fn claims(context: &SetContext, named: &Named) {
+fn claims(context: &SetContext, named: &KindsAndNames) {
     let graph = context.graph();
     let claims = context.of_kind("", "PersistentVolumeClaim");
     let unmounted = claims.filter(|(_, claim)| {
@@ -69,7 +69,7 @@ fn claims(context: &SetContext, named: &Named) {
 }
 
 /// Reports ConfigMaps, Secrets, ServiceAccounts and roles that no other object mentions.
-fn objects(context: &SetContext, named: &Named, params: Params) {
+fn objects(context: &SetContext, named: &KindsAndNames, params: Params) {
     let sought = context.indexed();
     let sought = sought.filter(|(_, object)| {
         needs_reference(object, params) && is_candidate(object) && !is_among(named, object)
@@ -138,7 +138,7 @@ fn needs_reference(object: &Object, params: Params) -> bool {
 
 /// Whether the object has a known name and is not a cluster export.
 fn is_candidate(claim: &Object) -> bool {
-    !claim.name.is_empty() && !placeholder::is_unknown(&claim.name) && !claim.is_live()
+    !claim.name.is_empty() && !placeholder::is_placeholder(&claim.name) && !claim.is_live()
 }
 
 fn violation(context: &SetContext, index: usize, case: &str, message: String) -> Option<()> {

@@ -1,7 +1,7 @@
 //! Bindings with a missing role or ServiceAccount.
 
 use seaworthy_base::finding::{Confidence, Severity};
-use seaworthy_engine::{Diagnostic, ObjectContext};
+use seaworthy_engine::{ObjectContext, ViolationBuilder};
 use seaworthy_model::graph::ObjectRef;
 use seaworthy_yaml::Node;
 
@@ -94,7 +94,7 @@ fn role(context: &ObjectContext) -> Option<()> {
 
 /// Lowers confidence for objects that other applications install, such as ClusterRoles. Their siblings in the files
 /// prove nothing.
-fn lower_confidence<'c>(violation: Diagnostic<'c>) -> Diagnostic<'c> {
+fn lower_confidence<'c>(violation: ViolationBuilder<'c>) -> ViolationBuilder<'c> {
     if violation.read(|it| it.confidence) == Confidence::Certain {
         return violation;
     }

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use seaworthy_base::finding::Severity;
-use seaworthy_engine::{Diagnostic, ObjectContext};
+use seaworthy_engine::{ObjectContext, ViolationBuilder};
 use seaworthy_model::Object;
 use seaworthy_model::graph::{MissingReason, ObjectRef, Referent};
 use seaworthy_yaml::Node;
@@ -52,7 +52,7 @@ fn is_fit(case: &str, secret: &Object) -> bool {
 }
 
 /// These references have a fallback: an anonymous pull, or the controller's default certificate.
-fn milder(case: &str, found: Diagnostic) {
+fn milder(case: &str, found: ViolationBuilder) {
     if found.is_case("near-miss") {
         return;
     }
@@ -60,10 +60,10 @@ fn milder(case: &str, found: Diagnostic) {
 }
 
 /// The rule's case, the node with the Secret's name, and its namespace.
-type Named<'t> = (&'static str, Node<'t>, Option<Cow<'t, str>>);
+type SecretUse<'t> = (&'static str, Node<'t>, Option<Cow<'t, str>>);
 
 /// Returns the references outside the pod's volumes and variables.
-fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<Named<'t>> {
+fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<SecretUse<'t>> {
     let root = object.root;
     let own = || object.namespace.clone();
     let pulling = |of: Option<Node<'t>>| {

@@ -22,7 +22,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let template = field("template")?;
     let is_map = matches!(&*object.kind, "ReplicationController" | "DeploymentConfig");
     let selector = if is_map {
-        Selector::of_map(Some(node))
+        Selector::from_map(Some(node))
     } else {
         Selector::new(Some(node))
     };
@@ -89,7 +89,7 @@ fn place(template: Node<'_>) -> Anchor<'static, '_> {
 fn is_open(selector: Node, labels: Option<Node>) -> bool {
     let is_unknown = |node: Node| {
         let key = node.key_text().unwrap_or_default();
-        placeholder::is_unknown(&key) || placeholder::is_unknown(&node.text())
+        placeholder::is_placeholder(&key) || placeholder::is_placeholder(&node.text())
     };
     let asked = selector.get("matchLabels").unwrap_or(selector);
     let sides = [Some(asked), labels].into_iter().flatten();

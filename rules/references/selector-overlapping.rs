@@ -68,7 +68,7 @@ fn selector_of<'t>(workload: Workload<'_, 't>) -> Option<(Node<'t>, Selector<'t>
     }
     let node = workload.object.root.at("/spec/selector")?;
     let selector = match &*workload.object.kind {
-        "ReplicationController" => Selector::of_map(Some(node)),
+        "ReplicationController" => Selector::from_map(Some(node)),
         _ => Selector::new(Some(node)),
     };
     Some((node, selector.filter(|one| one.keys().next().is_some())?))

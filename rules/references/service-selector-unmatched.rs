@@ -1,6 +1,6 @@
 //! Services that select no pods.
 
-use seaworthy_engine::{Anchor, Diagnostic, ObjectContext};
+use seaworthy_engine::{Anchor, ObjectContext, ViolationBuilder};
 use seaworthy_model::{Object, Selector};
 use seaworthy_yaml::Node;
 
@@ -12,7 +12,7 @@ pub(crate) fn check(context: &ObjectContext) {
         .and_then(|spec| spec.get("type"))
         .is_some_and(|kind| kind.text() == "ExternalName");
     let node = spec.and_then(|spec| spec.get("selector"));
-    let (Some(node), Some(selector)) = (node, Selector::of_map(node)) else {
+    let (Some(node), Some(selector)) = (node, Selector::from_map(node)) else {
         let is_empty = node.is_none_or(Node::is_empty) && !is_alias;
         is_empty.then(|| unserved(context)).flatten();
         return;
@@ -24,7 +24,7 @@ pub(crate) fn check(context: &ObjectContext) {
 }
 
 /// Reports a Service that has neither a selector nor endpoints in the set.
-fn unserved<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
+fn unserved<'c>(context: &'c ObjectContext) -> Option<ViolationBuilder<'c>> {
     let object = context.object;
     let service = context.object;
     let graph = context.graph();

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use seaworthy_base::finding::Severity;
 use seaworthy_base::value::placeholder;
-use seaworthy_engine::{Diagnostic, ObjectContext};
+use seaworthy_engine::{ObjectContext, ViolationBuilder};
 use seaworthy_model::Workload;
 use seaworthy_yaml::Node;
 
@@ -27,7 +27,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
             .any(|(workload, _)| declares(*workload, target));
         // `$(name)` is a variable of kustomize.
         let text = target.text();
-        if is_there || text.contains("$(") || placeholder::is_unknown(&text) {
+        if is_there || text.contains("$(") || placeholder::is_placeholder(&text) {
             continue;
         }
         if let Some(violation) = evaluate(context, &selected, target) {
@@ -44,7 +44,7 @@ fn evaluate<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     selected: &[(Workload<'_, 't>, Node<'t>)],
     target: Node<'t>,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let text = target.text();
     let has_ports = || {
         selected
@@ -75,7 +75,7 @@ fn evaluate<'c, 't>(
     // A later patch might add the port.
     let mut places = selected.iter().map(|(workload, _)| workload.index);
     let is_patched = places.any(|place| context.graph().is_patched_at(place));
-    if is_patched || names.iter().any(|name| placeholder::is_unknown(name)) {
+    if is_patched || names.iter().any(|name| placeholder::is_placeholder(name)) {
         return None;
     }
     let severity = is_headless.then_some(Severity::Info);

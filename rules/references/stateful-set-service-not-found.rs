@@ -1,7 +1,7 @@
 //! StatefulSets without a matching headless Service.
 
 use seaworthy_base::finding::Severity;
-use seaworthy_engine::{Anchor, Diagnostic, WorkloadContext, label_in};
+use seaworthy_engine::{Anchor, ViolationBuilder, WorkloadContext, label_in};
 use seaworthy_model::graph::ObjectRef;
 use seaworthy_model::{Object, Selector, Workload};
 use seaworthy_yaml::Node;
@@ -51,7 +51,7 @@ pub(crate) fn check(context: &WorkloadContext) {
 }
 
 /// Lowers the severity to `info` if the pods' DNS names are unused and the name is not a typo.
-fn milder(context: &WorkloadContext, service: &str, found: Diagnostic) {
+fn milder(context: &WorkloadContext, service: &str, found: ViolationBuilder) {
     let is_typo = found.is_case("near-miss");
     if is_typo || is_named(context, service) {
         return;
@@ -84,7 +84,7 @@ fn is_named(context: &WorkloadContext, service: &str) -> bool {
 /// Returns the Service's selector if it does not match the workload's pods.
 fn mismatched_selector<'t>(service: &Object<'t>, workload: Workload) -> Option<Node<'t>> {
     let node = service.root.at("/spec/selector")?;
-    let selector = Selector::of_map(Some(node))?;
+    let selector = Selector::from_map(Some(node))?;
     let labels = workload.pod.labels();
     let label = |key: &str| labels?.get(key).map(Node::text);
     (!super::unmatched::is_open(&selector) && !selector.matches(label)).then_some(node)

@@ -2,7 +2,7 @@
 
 use seaworthy_base::finding::Severity;
 use seaworthy_base::value::placeholder;
-use seaworthy_engine::{Diagnostic, ObjectContext};
+use seaworthy_engine::{ObjectContext, ViolationBuilder};
 use seaworthy_model::Selector;
 use seaworthy_model::graph::{MissingReason, NearMiss, ObjectRef, pods_with};
 use seaworthy_yaml::Node;
@@ -50,7 +50,7 @@ pub(super) fn unmatched<'c, 't>(
     node: Node<'t>,
     map: Option<Node<'t>>,
     selector: &Selector<'t>,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let object = context.object;
     let graph = context.graph();
     let namespace = object.namespace.as_deref();
@@ -100,7 +100,7 @@ fn misspelled<'c>(
     node: Node,
     map: Option<Node>,
     near: NearMiss,
-) -> Diagnostic<'c> {
+) -> ViolationBuilder<'c> {
     let key = near.label.key_text().unwrap_or_default();
     let own = near.label.text();
     let asked = map.and_then(|map| map.get(&key)).unwrap_or(node);
@@ -129,6 +129,6 @@ pub(super) fn is_open(selector: &Selector) -> bool {
         RUN_TIME_LABELS.contains(&key) || RUN_TIME_GROUPS.iter().any(|group| key.contains(group))
     };
     // `$(name)` is a variable of kustomize.
-    let is_unknown = |text: &str| text.contains("$(") || placeholder::is_unknown(text);
+    let is_unknown = |text: &str| text.contains("$(") || placeholder::is_placeholder(text);
     selector.keys().any(|key| is_added(key) || is_unknown(key)) || selector.values().any(is_unknown)
 }

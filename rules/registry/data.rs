@@ -4,11 +4,11 @@ use seaworthy_base::value::path;
 use seaworthy_model::Workload;
 use seaworthy_yaml::Node;
 
-use super::settings::Settings;
+use super::settings::RegistrySettings;
 
 /// The storage behind a directory.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Data<'t> {
+pub(crate) enum DirectoryStorage<'t> {
     /// In the container's own file system.
     Unmounted,
     /// In a volume of the pod.
@@ -26,7 +26,10 @@ pub(crate) enum Data<'t> {
 }
 
 /// Returns a registry's image storage; `None` if it is unknown or not a file system.
-pub(super) fn data<'t>(workload: Workload<'_, 't>, settings: &Settings<'t>) -> Option<Data<'t>> {
+pub(super) fn data<'t>(
+    workload: Workload<'_, 't>,
+    settings: &RegistrySettings<'t>,
+) -> Option<DirectoryStorage<'t>> {
     let directory = settings
         .directory
         .as_deref()
@@ -39,7 +42,7 @@ pub(crate) fn data_at<'t>(
     workload: Workload<'_, 't>,
     container: Node<'t>,
     directory: &str,
-) -> Option<Data<'t>> {
+) -> Option<DirectoryStorage<'t>> {
     let directory = path::clean(directory);
     let mounts = container.items_at("volumeMounts");
     let placed =
@@ -53,15 +56,15 @@ pub(crate) fn data_at<'t>(
         let is_split = placed
             .iter()
             .any(|(at, _)| path::is_at_or_below(at, &directory));
-        return (!is_split).then_some(Data::Unmounted);
+        return (!is_split).then_some(DirectoryStorage::Unmounted);
     };
     let name = mount.get("name")?.text();
     let volume = workload.pod.volume(&name);
     Some(match volume {
-        Some(volume) => Data::Volume {
+        Some(volume) => DirectoryStorage::Volume {
             volume,
             mount: *mount,
         },
-        None => Data::Template { mount: *mount },
+        None => DirectoryStorage::Template { mount: *mount },
     })
 }

@@ -6,7 +6,7 @@ use seaworthy_yaml::Node;
 use super::registries::Registry;
 
 /// An external entry point of a registry.
-pub(super) struct Exposure<'s, 't> {
+pub(super) struct RegistryExposure<'s, 't> {
     pub(super) member: usize,
     /// From a Service to the pods.
     pub(super) selection: Edge<'t>,
@@ -18,7 +18,10 @@ pub(super) struct Exposure<'s, 't> {
 }
 
 /// Returns all entry points of a registry.
-pub(super) fn of<'s, 't>(graph: Graph<'s, 't>, registry: &Registry<'t>) -> Vec<Exposure<'s, 't>> {
+pub(super) fn of<'s, 't>(
+    graph: Graph<'s, 't>,
+    registry: &Registry<'t>,
+) -> Vec<RegistryExposure<'s, 't>> {
     let mut found = Vec::new();
     for workload in registry
         .members
@@ -29,7 +32,7 @@ pub(super) fn of<'s, 't>(graph: Graph<'s, 't>, registry: &Registry<'t>) -> Vec<E
         for selection in graph.services_of(workload) {
             let service = selection.from.object;
             for (route, _) in graph.routes_to(service) {
-                found.extend(route.hosts.iter().map(|host| Exposure {
+                found.extend(route.hosts.iter().map(|host| RegistryExposure {
                     member,
                     selection,
                     route: Some((route, host)),
@@ -40,7 +43,7 @@ pub(super) fn of<'s, 't>(graph: Graph<'s, 't>, registry: &Registry<'t>) -> Vec<E
             let kind = graph.set.objects[service].root.at("/spec/type");
             let is_reached =
                 kind.filter(|kind| matches!(&*kind.text(), "LoadBalancer" | "NodePort"));
-            found.extend(is_reached.map(|node| Exposure {
+            found.extend(is_reached.map(|node| RegistryExposure {
                 member,
                 selection,
                 route: None,
@@ -53,7 +56,7 @@ pub(super) fn of<'s, 't>(graph: Graph<'s, 't>, registry: &Registry<'t>) -> Vec<E
 }
 
 /// Whether an entry point authenticates, restricts addresses, or delegates either.
-pub(super) fn authenticates(graph: Graph, exposure: &Exposure) -> bool {
+pub(super) fn authenticates(graph: Graph, exposure: &RegistryExposure) -> bool {
     let Some((route, _)) = exposure.route else {
         // A node port is meant for the nodes. A load balancer is public unless it is restricted.
         let service = &graph.set.objects[exposure.object];

@@ -27,7 +27,7 @@ fn evaluate(
     let node = used.node;
     let text = node
         .as_str()
-        .filter(|text| !placeholder::is_unknown(text))?;
+        .filter(|text| !placeholder::is_placeholder(text))?;
     let image = ImageReference::parse(&text)?;
     let host = image.host?;
     let (case, what) = if host.ends_with(".svc") || host.ends_with(".svc.cluster.local") {

@@ -1,7 +1,7 @@
 //! Images from retired registries and repositories.
 
 use rustc_hash::FxHashMap;
-use seaworthy_base::finding::{Applicability, Change, Fix, Operation};
+use seaworthy_base::finding::{Applicability, Fix, Operation, ValueChange};
 use seaworthy_base::span::Location;
 use seaworthy_base::value::ImageReference;
 use seaworthy_engine::{Anchor, SetContext, label_in};
@@ -14,7 +14,7 @@ use super::prefix::{begins_with, name_in_full};
 const MAX_LABELS: usize = 4;
 
 /// A retired prefix.
-struct Retired<'r> {
+struct RetiredPrefix<'r> {
     prefix: &'r str,
     /// Its status, as a predicate for the message.
     what: &'r str,
@@ -30,7 +30,7 @@ struct Retired<'r> {
     only_versions: bool,
 }
 
-impl<'r> Retired<'r> {
+impl<'r> RetiredPrefix<'r> {
     fn of(row: &'r Map<String, Value>) -> Option<Self> {
         let text = |key| row.get(key).and_then(Value::as_str);
         let is = |key| row.get(key).and_then(Value::as_bool) == Some(true);
@@ -50,7 +50,7 @@ impl<'r> Retired<'r> {
         })
     }
 
-    fn of_user(prefix: &'r str) -> Self {
+    fn from_user(prefix: &'r str) -> Self {
         Self {
             prefix,
             what: "is retired",
@@ -74,9 +74,14 @@ impl<'r> Retired<'r> {
 }
 
 pub(crate) fn check(context: &SetContext) {
-    let own = context.params.rows("retired").filter_map(Retired::of);
+    let own = context.params.rows("retired").filter_map(RetiredPrefix::of);
     let retired: Vec<_> = own
-        .chain(context.params.strings("extra").map(Retired::of_user))
+        .chain(
+            context
+                .params
+                .strings("extra")
+                .map(RetiredPrefix::from_user),
+        )
         .collect();
     let mut groups: Vec<(usize, Vec<Image<'_>>)> = Vec::new();
     let mut by_chart = FxHashMap::default();
@@ -107,7 +112,7 @@ fn chart_of(template: Option<&str>) -> Option<&str> {
 /// Reports a chart's images with the same retired prefix once.
 fn check_group<'t>(
     context: &SetContext<'_, 't>,
-    retired: &Retired,
+    retired: &RetiredPrefix,
     images: &[Image<'t>],
 ) -> Option<()> {
     let (first, others) = images.split_first()?;
@@ -148,7 +153,7 @@ fn mark<'t>(image: &Image<'t>, prefix: &str) -> Anchor<'static, 't> {
 /// Replaces the prefix in every image. It is unsafe: a firewall or a mirror might not know the new registry.
 fn fix<'t>(set: &ObjectSet<'t>, images: &[Image<'t>], prefix: &str, now: &str) -> Fix {
     let change = |image: &Image<'t>| {
-        Some(Change {
+        Some(ValueChange {
             location: Location {
                 source: set.objects[image.object].source,
                 span: image.node.span(),

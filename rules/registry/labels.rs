@@ -8,7 +8,7 @@ use seaworthy_yaml::Node;
 use super::registries::{Pull, Registries};
 
 /// Returns labels for the route's host, the Service and the registry, in that order.
-pub(super) fn of_pull(registries: &Registries, pull: &Pull) -> Vec<Label> {
+pub(super) fn pull_labels(registries: &Registries, pull: &Pull) -> Vec<Label> {
     to(registries, pull.registry, pull.address)
 }
 
@@ -21,7 +21,7 @@ pub(super) fn to(registries: &Registries, registry: usize, address: usize) -> Ve
         .iter()
         .map(|hop| {
             let what = title(&set.objects[hop.end.object]);
-            label_in(set, hop.end.object, hop.end.node, words(hop.via, &what))
+            label_in(set, hop.end.object, hop.end.node, describe(hop.via, &what))
         })
         .collect();
     let end = image_of(registries, *member);
@@ -35,7 +35,7 @@ pub(super) fn to(registries: &Registries, registry: usize, address: usize) -> Ve
 }
 
 /// Returns the label text for one step.
-pub(crate) fn words(via: HopKind, what: &str) -> String {
+pub(crate) fn describe(via: HopKind, what: &str) -> String {
     match via {
         HopKind::Host => format!("{what} routes this host"),
         HopKind::Backend => format!("{what} forwards here"),

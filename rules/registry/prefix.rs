@@ -4,7 +4,7 @@ use seaworthy_base::value::{ImageReference, placeholder};
 
 /// Returns the full name, such as `docker.io/library/nginx` for `nginx`; `None` for placeholders.
 pub(super) fn name_in_full(image: &str) -> Option<String> {
-    if placeholder::is_unknown(image) {
+    if placeholder::is_placeholder(image) {
         return None;
     }
     let image = ImageReference::parse(image)?;

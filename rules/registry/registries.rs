@@ -8,7 +8,7 @@ use seaworthy_model::{
 };
 
 use super::release;
-use super::settings::Settings;
+use super::settings::RegistrySettings;
 
 /// A registry that runs in the cluster of the set.
 #[derive(Debug)]
@@ -55,7 +55,7 @@ impl<'s, 't> Registries<'s, 't> {
                 continue;
             }
             let workload = graph.workload(index);
-            let settings = workload.and_then(|workload| Settings::of(graph, workload));
+            let settings = workload.and_then(|workload| RegistrySettings::of(graph, workload));
             let is_mirror = role == WorkloadRole::ImageMirror
                 || settings.is_some_and(|settings| settings.is_proxy);
             let release = release::key(set, index);

@@ -1,6 +1,6 @@
 //! Registries that serve their own image or that of a dependency.
 
-use seaworthy_engine::{Diagnostic, SetContext, label_in};
+use seaworthy_engine::{SetContext, ViolationBuilder, label_in};
 
 use super::node_config::NodeConfig;
 use super::registries::{Pull, Registries};
@@ -12,7 +12,7 @@ const MAX_LABELS: usize = 4;
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
     let registries = Registries::of(context)?;
-    let mut cycles: Vec<Vec<(Pull<'_>, closure::Need)>> = Vec::new();
+    let mut cycles: Vec<Vec<(Pull<'_>, closure::RegistryNeed)>> = Vec::new();
     cycles.resize_with(registries.all.len(), Vec::new);
     for pull in registries.pulls() {
         if let Some(need) = closure::need(&registries, &pull) {
@@ -32,8 +32,8 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
 fn check_registry<'c, 't>(
     context: &'c SetContext<'_, 't>,
     registries: &Registries<'_, 't>,
-    circle: Vec<(Pull<'t>, closure::Need)>,
-) -> Option<Diagnostic<'c>> {
+    circle: Vec<(Pull<'t>, closure::RegistryNeed)>,
+) -> Option<ViolationBuilder<'c>> {
     let set = registries.graph.set;
     let mut circle = circle.into_iter();
     let (pull, need) = circle.next()?;
@@ -42,7 +42,7 @@ fn check_registry<'c, 't>(
         "{} must run before `{host}` can serve it",
         need.subject_text
     );
-    let mut labels = labels::of_pull(registries, &pull);
+    let mut labels = labels::pull_labels(registries, &pull);
     labels.extend(need.because);
     let hops = labels.len();
     labels.extend(circle.take(MAX_LABELS).map(|(other, need)| {

@@ -3,7 +3,7 @@
 use rustc_hash::FxHashMap;
 use seaworthy_base::finding::Confidence;
 use seaworthy_base::value::{ImageReference, placeholder};
-use seaworthy_engine::{Anchor, Diagnostic, SetContext, label_in};
+use seaworthy_engine::{Anchor, SetContext, ViolationBuilder, label_in};
 use seaworthy_model::images_of_pods;
 
 use super::node_config::NodeConfig;
@@ -47,7 +47,7 @@ fn check_registry<'t>(
         more => format!(" ({} images)", more + 1),
     };
     let message = format!("image registry `{host}` runs in the same cluster{more}");
-    let mut labels = labels::of_pull(registries, first);
+    let mut labels = labels::pull_labels(registries, first);
     let hops = labels.len();
     labels.extend(others.iter().take(MAX_LABELS).map(|pull| {
         let image = &pull.image;
@@ -69,7 +69,7 @@ fn check_registry<'t>(
 
 /// A placeholder might have different values in different files.
 fn confidence(of_address: Confidence, host: &str) -> Confidence {
-    if placeholder::is_unknown(host) {
+    if placeholder::is_placeholder(host) {
         Confidence::Likely
     } else {
         of_address
@@ -94,7 +94,7 @@ const LOOPBACK: &[&str] = &["localhost", "127.0.0.1", "[::1]"];
 
 /// Reports each loopback port once, unless the set defines a registry or mirror for it.
 fn loopback<'t>(context: &SetContext<'_, 't>, registries: Option<&Registries<'_, 't>>) {
-    let mut by_port: FxHashMap<String, Diagnostic> = FxHashMap::default();
+    let mut by_port: FxHashMap<String, ViolationBuilder> = FxHashMap::default();
     let mut mirrors = None;
     let images = images_of_pods(context).into_iter();
     let looped = images.filter(|image| LOOPBACK.iter().any(|host| image.text.starts_with(host)));

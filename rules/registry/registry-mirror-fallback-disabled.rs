@@ -1,6 +1,6 @@
 //! In-cluster mirrors without a fallback.
 
-use seaworthy_engine::{Diagnostic, SetContext};
+use seaworthy_engine::{SetContext, ViolationBuilder};
 use seaworthy_model::images;
 
 use super::node_config::{Mirror, NodeConfig, authority};
@@ -43,7 +43,7 @@ fn check_endpoints<'c, 't>(
     context: &'c SetContext<'_, 't>,
     registries: &Registries<'_, 't>,
     mirror: &Mirror<'t>,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let switch = mirror.no_fallback?;
     let at = |url: &str| {
         let (host, port) = authority(url)?;
@@ -87,7 +87,7 @@ fn check_embedded<'c>(
     context: &'c SetContext,
     config: &NodeConfig,
     mirror: &Mirror,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let embedded = config.embedded.filter(|_| mirror.endpoints.is_empty())?;
     let host = &mirror.host;
     let message = format!("images from `{host}` can be pulled only from other nodes");

@@ -1,14 +1,14 @@
 //! Registries that depend on a single node or pod.
 
 use rustc_hash::FxHashSet;
-use seaworthy_engine::{Anchor, Diagnostic, SetContext};
+use seaworthy_engine::{Anchor, SetContext, ViolationBuilder};
 use seaworthy_model::graph::Claim;
-use seaworthy_model::{ObjectSet, VolumeTrait, Workload, defaults, makes};
+use seaworthy_model::{ObjectSet, VolumeTrait, Workload, defaults, provisioner_has};
 
-use super::data::{Data, data};
+use super::data::{DirectoryStorage, data};
 use super::registries::{Pull, Registries, Registry};
 use super::registry_in_cluster::{host_mark, host_of};
-use super::settings::Settings;
+use super::settings::RegistrySettings;
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
     let registries = Registries::of(context)?;
@@ -54,12 +54,14 @@ fn evaluate<'c, 't>(
     context: &'c SetContext<'_, 't>,
     workload: Workload<'_, 't>,
     scaled: &FxHashSet<(String, String)>,
-) -> Option<Diagnostic<'c>> {
-    let settings =
-        Settings::of(context.graph(), workload).filter(|settings| !settings.is_read_only)?;
+) -> Option<ViolationBuilder<'c>> {
+    let settings = RegistrySettings::of(context.graph(), workload)
+        .filter(|settings| !settings.is_read_only)?;
     let volume = match data(workload, &settings)? {
-        Data::Unmounted => return None,
-        Data::Volume { mount, .. } | Data::Template { mount } => mount.get("name")?.text(),
+        DirectoryStorage::Unmounted => return None,
+        DirectoryStorage::Volume { mount, .. } | DirectoryStorage::Template { mount } => {
+            mount.get("name")?.text()
+        }
     };
     let written = workload.pod.volume(&volume);
     if let Some(path) = written.and_then(|volume| volume.get("hostPath")) {
@@ -80,9 +82,9 @@ fn node_bound<'c, 't>(
     context: &'c SetContext<'_, 't>,
     workload: Workload<'_, 't>,
     claim: Claim<'t>,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let class = context.graph().storage_class(claim)?;
-    let is_local = |provisioner: &str| makes(provisioner, VolumeTrait::NodeLocal);
+    let is_local = |provisioner: &str| provisioner_has(provisioner, VolumeTrait::NodeLocal);
     class.provisioner.as_deref().filter(|it| is_local(it))?;
     let node = claim.spec.get("storageClassName")?;
     let message = format!(
@@ -102,7 +104,7 @@ fn one_pod<'c>(
     workload: Workload,
     claim: Claim,
     scaled: &FxHashSet<(String, String)>,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let modes = claim.spec.get("accessModes")?;
     let is_single = modes
         .items()

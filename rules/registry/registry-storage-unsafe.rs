@@ -2,16 +2,16 @@
 
 use seaworthy_base::finding::Label;
 use seaworthy_engine::{Anchor, SetContext, label_in};
-use seaworthy_model::{Release, Workload};
+use seaworthy_model::{ChartRelease, Workload};
 use seaworthy_yaml::Node;
 
-use super::data::{Data, data};
+use super::data::{DirectoryStorage, data};
 use super::registries::Registries;
-use super::settings::Settings;
+use super::settings::RegistrySettings;
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
     for (index, object) in context.indexed() {
-        if let Some(release) = Release::of(object).filter(|release| release.is_whole) {
+        if let Some(release) = ChartRelease::of(object).filter(|release| release.is_whole) {
             check_release(context, index, &release);
         }
     }
@@ -22,7 +22,7 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
         .flat_map(|registry| &registry.members)
         .filter_map(|&member| graph.workload(member))
     {
-        let Some(settings) = Settings::of(graph, workload) else {
+        let Some(settings) = RegistrySettings::of(graph, workload) else {
             continue;
         };
         if settings.is_read_only {
@@ -45,7 +45,7 @@ const CHARTS: &[(&str, bool, &str)] = &[
 fn check_release<'t>(
     context: &SetContext<'_, 't>,
     index: usize,
-    release: &Release<'t>,
+    release: &ChartRelease<'t>,
 ) -> Option<()> {
     let (chart, is_on, store) = CHARTS.iter().find(|(chart, ..)| *chart == release.chart)?;
     let enabled = release.value("/persistence/enabled");
@@ -70,17 +70,17 @@ fn check_release<'t>(
     Some(())
 }
 
-fn evaluate(context: &SetContext, workload: Workload, settings: &Settings) -> Option<()> {
+fn evaluate(context: &SetContext, workload: Workload, settings: &RegistrySettings) -> Option<()> {
     let container = settings.container;
     let name = container.name();
     let directory = settings.directory.as_deref()?;
     let (case, mark, what, label) = match data(workload, settings)? {
-        Data::Unmounted => {
+        DirectoryStorage::Unmounted => {
             let mark = Anchor::missing(container.node, "volumeMounts");
             ("none", mark, "the container's file system".to_owned(), None)
         }
-        Data::Template { .. } => return None,
-        Data::Volume { volume, mount } => {
+        DirectoryStorage::Template { .. } => return None,
+        DirectoryStorage::Volume { volume, mount } => {
             let label = label_in(
                 context,
                 workload.index,

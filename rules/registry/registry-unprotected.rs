@@ -7,12 +7,12 @@ use seaworthy_model::graph::{Encryption, Graph};
 use seaworthy_yaml::Node;
 
 use super::exposure::{
-    Exposure, authenticates, has_tunnel, is_annotated, {self},
+    RegistryExposure, authenticates, has_tunnel, is_annotated, {self},
 };
 use super::labels::{image_of, title};
 use super::node_config::{NodeConfig, is_loopback};
 use super::registries::{Registries, Registry};
-use super::settings::{Settings, Software};
+use super::settings::{RegistrySettings, Software};
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
     unverified(context);
@@ -30,7 +30,7 @@ fn no_tls<'t>(
     context: &SetContext<'_, 't>,
     registries: &Registries<'_, 't>,
     registry: &Registry<'t>,
-    exposures: &[Exposure<'_, 't>],
+    exposures: &[RegistryExposure<'_, 't>],
 ) -> Option<()> {
     let graph = registries.graph;
     let set = graph.set;
@@ -60,7 +60,7 @@ fn no_tls<'t>(
 /// The Service and the registry.
 fn labels<'t>(
     registries: &Registries<'_, 't>,
-    exposure: &Exposure<'_, 't>,
+    exposure: &RegistryExposure<'_, 't>,
     image: Node<'t>,
 ) -> Vec<Label> {
     let set = registries.graph.set;
@@ -74,7 +74,7 @@ fn labels<'t>(
 }
 
 /// Whether a Service forwards traffic unchanged to a registry without TLS.
-fn is_plain_service(graph: Graph, exposure: &Exposure) -> bool {
+fn is_plain_service(graph: Graph, exposure: &RegistryExposure) -> bool {
     let service = &graph.set.objects[exposure.object];
     let mut ports = service.root.items_at("/spec/ports");
     let is_encrypted = ports.any(|port| {
@@ -85,7 +85,7 @@ fn is_plain_service(graph: Graph, exposure: &Exposure) -> bool {
     });
     let settings = graph
         .workload(exposure.member)
-        .and_then(|workload| Settings::of(graph, workload));
+        .and_then(|workload| RegistrySettings::of(graph, workload));
     !is_encrypted
         && !is_annotated(graph, exposure.object, &["tls", "ssl", "cert", "https"])
         && settings.is_some_and(|settings| {
@@ -98,7 +98,7 @@ fn no_auth<'t>(
     context: &SetContext<'_, 't>,
     registries: &Registries<'_, 't>,
     registry: &Registry<'t>,
-    exposures: &[Exposure<'_, 't>],
+    exposures: &[RegistryExposure<'_, 't>],
 ) -> Option<()> {
     let graph = registries.graph;
     let set = graph.set;
@@ -107,7 +107,7 @@ fn no_auth<'t>(
         .iter()
         .filter_map(|&member| graph.workload(member));
     let (workload, settings, exposure) = members.find_map(|workload: Workload<'_, 't>| {
-        let settings = Settings::of(graph, workload)?;
+        let settings = RegistrySettings::of(graph, workload)?;
         let is_open = settings.is_known
             && !settings.has_auth
             && !settings.is_read_only

@@ -2,7 +2,7 @@
 
 use seaworthy_base::finding::Label;
 use seaworthy_engine::{Anchor, ObjectContext, label_in};
-use seaworthy_model::{Container, Role, Workload};
+use seaworthy_model::{Container, ContainerKind, Workload};
 use seaworthy_yaml::{Kind, Node};
 
 use super::metrics::{Metric, metrics};
@@ -41,7 +41,10 @@ fn evaluate<'t>(
         };
         let resources = container.node.get("resources");
         is_measured
-            && matches!(container.role, Role::Regular | Role::Sidecar)
+            && matches!(
+                container.kind,
+                ContainerKind::Regular | ContainerKind::Sidecar
+            )
             && resources.is_none_or(|resources| !has_request(resources, resource))
     });
     let without: Vec<Container<'t>> = without.collect();

@@ -1,7 +1,7 @@
 //! Workloads with two conflicting autoscalers.
 
 use seaworthy_base::finding::Severity;
-use seaworthy_engine::{Anchor, Diagnostic, ObjectContext};
+use seaworthy_engine::{Anchor, ObjectContext, ViolationBuilder};
 use seaworthy_model::graph::{Autoscaler, Axis};
 use seaworthy_yaml::Node;
 
@@ -32,7 +32,7 @@ fn horizontal<'c>(
     context: &'c ObjectContext,
     own: &Autoscaler,
     rival: &Autoscaler,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     // KEDA can adopt an existing autoscaler: <https://keda.sh/docs/latest/concepts/scaling-deployments/>.
     let takes_over = |one: &Autoscaler| {
         let annotation = "scaledobject.keda.sh/transfer-hpa-ownership";
@@ -57,7 +57,7 @@ fn vertical<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     own: &Autoscaler<'_, 't>,
     rival: &Autoscaler<'_, 't>,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let spec = own.object.root.get("spec")?;
     if spec.has_text("/updatePolicy/updateMode", "Off") || rival.axis == Axis::Vertical {
         return None;
@@ -100,7 +100,7 @@ fn violation<'c>(
     own: &Autoscaler,
     rival: &Autoscaler,
     message: String,
-) -> Diagnostic<'c> {
+) -> ViolationBuilder<'c> {
     let first = Anchor::Value(rival.target.name);
     context
         .report(own.target.name, message)

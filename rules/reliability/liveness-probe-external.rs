@@ -5,7 +5,7 @@ use std::net::IpAddr;
 
 use seaworthy_base::finding::Severity;
 use seaworthy_base::value::placeholder;
-use seaworthy_engine::{ContainerContext, Diagnostic};
+use seaworthy_engine::{ContainerContext, ViolationBuilder};
 use seaworthy_yaml::Node;
 
 /// Paths that usually check dependencies, without a trailing slash.
@@ -49,18 +49,18 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     Some(())
 }
 
-fn other_host<'c>(context: &'c ContainerContext, http: Node) -> Option<Diagnostic<'c>> {
+fn other_host<'c>(context: &'c ContainerContext, http: Node) -> Option<ViolationBuilder<'c>> {
     let host = http.get("host")?;
     // A pod on the host network can bind a link-local address of its node.
     let is_own = context.pod.spec.is_true("hostNetwork") && host.text().starts_with("169.254.");
     (!is_own && is_elsewhere(&host.text())).then(|| remote(context, "host", host, &host.text()))
 }
 
-fn deep_path<'c>(context: &'c ContainerContext, http: Node) -> Option<Diagnostic<'c>> {
+fn deep_path<'c>(context: &'c ContainerContext, http: Node) -> Option<ViolationBuilder<'c>> {
     let path = http.get("path")?;
     let text = path
         .as_str()
-        .filter(|text| !placeholder::is_unknown(text))?;
+        .filter(|text| !placeholder::is_placeholder(text))?;
     let lower = text.to_ascii_lowercase();
     let (page, query) = lower.split_once('?').unwrap_or((&lower, ""));
     let page = page.trim_matches('/');
@@ -186,11 +186,16 @@ fn is_elsewhere(host: &str) -> bool {
             .parse::<IpAddr>()
             .is_ok_and(|address| address.is_loopback());
     // `$(hostname)`, `${POD_IP}`, a socket.
-    let is_made = host.contains(['$', '`', '/', '*', '%']) || placeholder::is_unknown(host);
+    let is_made = host.contains(['$', '`', '/', '*', '%']) || placeholder::is_placeholder(host);
     !is_local && !is_made
 }
 
-fn remote<'c>(context: &'c ContainerContext, case: &str, node: Node, host: &str) -> Diagnostic<'c> {
+fn remote<'c>(
+    context: &'c ContainerContext,
+    case: &str,
+    node: Node,
+    host: &str,
+) -> ViolationBuilder<'c> {
     let name = context.name();
     let message = format!("container `{name}` is restarted when `{host}` is down");
     context.report(node, message).case(case)

@@ -22,13 +22,13 @@ pub(super) fn metrics<'t>(autoscaler: &Autoscaler<'_, 't>) -> Vec<Metric<'t>> {
         return Vec::new();
     };
     match autoscaler.axis {
-        Axis::Horizontal => of_horizontal(spec, &autoscaler.object.api_version),
-        Axis::Keda => spec.items_at("triggers").filter_map(of_trigger).collect(),
+        Axis::Horizontal => hpa_metrics(spec, &autoscaler.object.api_version),
+        Axis::Keda => spec.items_at("triggers").filter_map(read_trigger).collect(),
         Axis::Vertical => Vec::new(),
     }
 }
 
-fn of_horizontal<'t>(spec: Node<'t>, version: &str) -> Vec<Metric<'t>> {
+fn hpa_metrics<'t>(spec: Node<'t>, version: &str) -> Vec<Metric<'t>> {
     // `SetDefaults_HorizontalPodAutoscaler`: an autoscaler without a metric scales by 80 % of the requested CPU.
     let (field, by_default) = match version {
         "autoscaling/v1" => (
@@ -52,12 +52,12 @@ fn of_horizontal<'t>(spec: Node<'t>, version: &str) -> Vec<Metric<'t>> {
             container: None,
             mark: Anchor::Key(field),
         }],
-        _ => spec.items_at("metrics").filter_map(of_metric).collect(),
+        _ => spec.items_at("metrics").filter_map(read_metric).collect(),
     }
 }
 
 /// An item of `metrics`, of all versions from `v2beta1` on.
-fn of_metric(metric: Node<'_>) -> Option<Metric<'_>> {
+fn read_metric(metric: Node<'_>) -> Option<Metric<'_>> {
     let source = match &*metric.get("type")?.text() {
         "Resource" => metric.get("resource")?,
         "ContainerResource" => metric.get("containerResource")?,
@@ -74,7 +74,7 @@ fn of_metric(metric: Node<'_>) -> Option<Metric<'_>> {
 }
 
 /// A trigger of KEDA: <https://keda.sh/docs/latest/scalers/cpu/>.
-fn of_trigger(trigger: Node<'_>) -> Option<Metric<'_>> {
+fn read_trigger(trigger: Node<'_>) -> Option<Metric<'_>> {
     let kind = trigger.get("type")?;
     let metric = trigger
         .get("metricType")

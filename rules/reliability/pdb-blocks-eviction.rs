@@ -5,7 +5,7 @@
 
 use seaworthy_base::finding::{Confidence, Severity};
 use seaworthy_base::value::share;
-use seaworthy_engine::{Diagnostic, ObjectContext};
+use seaworthy_engine::{ObjectContext, ViolationBuilder};
 use seaworthy_model::Workload;
 use seaworthy_yaml::Node;
 
@@ -29,7 +29,10 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
 }
 
 /// Reports `maxUnavailable: 0`. Any higher percentage allows one eviction.
-fn check_zero_unavailable<'c>(context: &'c ObjectContext, most: Node) -> Option<Diagnostic<'c>> {
+fn check_zero_unavailable<'c>(
+    context: &'c ObjectContext,
+    most: Node,
+) -> Option<ViolationBuilder<'c>> {
     // The server rejects `"0"`, but the intent is the same.
     let is_nothing = |text: &str| text == "0" || share::percent(text) == Some(0);
     let is_none = most.as_i64() == Some(0) || most.as_str().is_some_and(|text| is_nothing(&text));
@@ -41,7 +44,7 @@ fn check_zero_unavailable<'c>(context: &'c ObjectContext, most: Node) -> Option<
 }
 
 /// `minAvailable: 100%`.
-fn all_must_stay<'c>(context: &'c ObjectContext, least: Node) -> Option<Diagnostic<'c>> {
+fn all_must_stay<'c>(context: &'c ObjectContext, least: Node) -> Option<ViolationBuilder<'c>> {
     let share = share::percent(&least.as_str()?)?;
     let object = context.object;
     (share >= 100).then(|| {
@@ -54,7 +57,7 @@ fn all_must_stay<'c>(context: &'c ObjectContext, least: Node) -> Option<Diagnost
 fn too_many_must_stay<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     least: Node<'t>,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let (set, index) = (context.set, context.index);
     let mut pods = 0_i64;
     let mut selected: Vec<(Workload<'_, 't>, Scale<'t>)> = Vec::new();

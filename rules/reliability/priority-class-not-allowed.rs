@@ -9,7 +9,7 @@ const SYSTEM: &[&str] = &["system-cluster-critical", "system-node-critical"];
 pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
     let node = context.node.get("priorityClassName")?;
     let name = node.text();
-    if name.is_empty() || placeholder::is_unknown(&name) {
+    if name.is_empty() || placeholder::is_placeholder(&name) {
         return None;
     }
     let allowed: Vec<_> = context.params.strings("allowed").collect();

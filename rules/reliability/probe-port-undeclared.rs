@@ -2,7 +2,7 @@
 
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::ContainerContext;
-use seaworthy_model::{Object, Role};
+use seaworthy_model::{ContainerKind, Object};
 use seaworthy_yaml::{Node, Scalar};
 
 /// The probes and hooks, with their names in messages.
@@ -18,7 +18,7 @@ pub(crate) fn check(context: &ContainerContext) {
     // An operator might add ports to its custom resource's pods.
     let is_plain = |object: &Object| object.is_builtin() || object.is_deployment_config();
     if !is_plain(context.object)
-        || names(context.node).any(|name| placeholder::is_unknown(&name.text()))
+        || names(context.node).any(|name| placeholder::is_placeholder(&name.text()))
     {
         return;
     }
@@ -87,7 +87,7 @@ fn port_name(port: Node) -> Option<String> {
         return None;
     };
     let is_name =
-        name.bytes().any(|byte| byte.is_ascii_alphabetic()) && !placeholder::is_unknown(&name);
+        name.bytes().any(|byte| byte.is_ascii_alphabetic()) && !placeholder::is_placeholder(&name);
     is_name.then(|| name.into_owned())
 }
 
@@ -150,6 +150,6 @@ fn listens_elsewhere<'t>(context: &ContainerContext<'_, 't>, probed: i64) -> Opt
     let is_alone = context
         .pod
         .containers()
-        .all(|other| other.role == Role::Init || other.node.id() == context.node.id());
+        .all(|other| other.kind == ContainerKind::Init || other.node.id() == context.node.id());
     (is_wrong && is_alone && number != probed && !is_set(probed)).then_some(declared)
 }

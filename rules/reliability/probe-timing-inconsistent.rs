@@ -1,6 +1,6 @@
 //! Probes with overly strict or inconsistent timing.
 
-use seaworthy_engine::{Anchor, ContainerContext, Diagnostic};
+use seaworthy_engine::{Anchor, ContainerContext, ViolationBuilder};
 use seaworthy_model::defaults;
 use seaworthy_yaml::Node;
 
@@ -46,7 +46,10 @@ fn slow<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<()> {
     Some(())
 }
 
-fn single_failure<'c>(context: &'c ContainerContext, liveness: Node) -> Option<Diagnostic<'c>> {
+fn single_failure<'c>(
+    context: &'c ContainerContext,
+    liveness: Node,
+) -> Option<ViolationBuilder<'c>> {
     let threshold = liveness.get("failureThreshold")?;
     if threshold.as_i64()? != 1 {
         return None;
@@ -59,7 +62,7 @@ fn single_failure<'c>(context: &'c ContainerContext, liveness: Node) -> Option<D
 fn check_liveness_timing<'c>(
     context: &'c ContainerContext,
     liveness: Node,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let seconds =
         failure_seconds(liveness).filter(|seconds| (1..MIN_FAILURE_SECONDS).contains(seconds))?;
     let name = context.name();
@@ -72,7 +75,10 @@ fn check_liveness_timing<'c>(
     )
 }
 
-fn before_readiness<'c>(context: &'c ContainerContext, liveness: Node) -> Option<Diagnostic<'c>> {
+fn before_readiness<'c>(
+    context: &'c ContainerContext,
+    liveness: Node,
+) -> Option<ViolationBuilder<'c>> {
     let readiness = context
         .node
         .get("readinessProbe")

@@ -1,7 +1,7 @@
 //! Recognizes quorum-based systems by their official images.
 
 use seaworthy_base::value::ImageReference;
-use seaworthy_model::{Container, Role, Workload};
+use seaworthy_model::{Container, ContainerKind, Workload};
 use seaworthy_yaml::Node;
 
 /// A system that needs a majority of its members.
@@ -23,7 +23,7 @@ const SYSTEMS: &[Quorum] = table!("quorum-systems");
 
 /// Returns the quorum system that a workload runs, and its container.
 pub(super) fn quorum<'t>(workload: Workload<'_, 't>) -> Option<(&'static Quorum, Container<'t>)> {
-    let regular = |container: &Container| container.role == Role::Regular;
+    let regular = |container: &Container| container.kind == ContainerKind::Regular;
     let mut containers = workload.pod.containers().filter(regular);
     containers.find_map(|container| Some((system(container)?, container)))
 }

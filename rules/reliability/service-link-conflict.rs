@@ -6,7 +6,7 @@ use seaworthy_model::{Container, Object};
 use seaworthy_yaml::Node;
 
 /// An application that misreads a Service link variable.
-struct Reader {
+struct LinkReader {
     /// Its image repositories, without the registry.
     repositories: &'static [&'static str],
     /// `N8N_PORT`.
@@ -15,7 +15,7 @@ struct Reader {
     effect: &'static str,
 }
 
-const READERS: &[Reader] = table!("service-link-readers");
+const READERS: &[LinkReader] = table!("service-link-readers");
 
 pub(crate) fn check(context: &WorkloadContext) {
     let links = context.node.get("enableServiceLinks");
@@ -35,14 +35,14 @@ pub(crate) fn check(context: &WorkloadContext) {
 }
 
 /// Returns the variables that the image reads and the container does not set.
-fn readers<'t>(container: Container<'t>) -> impl Iterator<Item = (&'static Reader, Node<'t>)> {
+fn readers<'t>(container: Container<'t>) -> impl Iterator<Item = (&'static LinkReader, Node<'t>)> {
     let image = container.image;
     let found = image.into_iter().flat_map(|image| {
         let text = image.text();
         let path = ImageReference::parse(&text).map(|image| image.path);
         let path = path.map(|path| path.strip_prefix("library/").unwrap_or(path));
         let is_of_image =
-            |reader: &&Reader| path.is_some_and(|path| reader.repositories.contains(&path));
+            |reader: &&LinkReader| path.is_some_and(|path| reader.repositories.contains(&path));
         // Each image has at most one entry.
         let reader = READERS.iter().find(is_of_image);
         reader.map(|reader| (reader, image))
@@ -57,7 +57,7 @@ fn readers<'t>(container: Container<'t>) -> impl Iterator<Item = (&'static Reade
 fn evaluate<'t>(
     context: &WorkloadContext<'_, 't>,
     container: Container<'t>,
-    reader: &Reader,
+    reader: &LinkReader,
     image: Node<'t>,
 ) -> Option<()> {
     // `makeEnvVariableName` of `k8s.io/kubernetes/pkg/kubelet/envvars`, backwards.
@@ -67,7 +67,7 @@ fn evaluate<'t>(
     let namespace = context.object.namespace.as_deref();
     let mut services = graph.named(("", "Service"), namespace, &name);
     let (index, _) = services.find(|(_, service)| has_address(service))?;
-    let Reader {
+    let LinkReader {
         variable, effect, ..
     } = reader;
     let message = format!(

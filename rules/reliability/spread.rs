@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use seaworthy_base::value::placeholder;
-use seaworthy_model::{ObjectSet, PodSpec, Program, Selector, Workload, every};
+use seaworthy_model::{ObjectSet, PodSpec, Program, Selector, Workload, select_all};
 use seaworthy_yaml::{Kind, Node};
 
 /// Whether a spread constraint or any anti-affinity separates the workload's own pods in an accepted topology.
@@ -18,7 +18,7 @@ pub(super) fn is_spread(workload: Workload<'_, '_>, counts: impl Fn(&str) -> boo
     is_open(pod.spec)
         || terms.any(|term| {
             let key = term.text_at("topologyKey");
-            key.is_some_and(|key| counts(&key) || placeholder::is_unknown(&key))
+            key.is_some_and(|key| counts(&key) || placeholder::is_placeholder(&key))
                 && selects(pod, term.get("labelSelector"))
         })
 }
@@ -33,7 +33,7 @@ pub(super) fn is_spread_by_default(set: &ObjectSet) -> bool {
     let schedulers = components.filter(|component| component.program == Program::Scheduler);
     let keys = schedulers.take(MAX_SCHEDULERS).flat_map(|scheduler| {
         let constraints = "/profiles/*/pluginConfig/*/args/defaultConstraints/*/topologyKey";
-        every(scheduler.place, constraints)
+        select_all(scheduler.place, constraints)
     });
     let mut keys = keys.map(Node::text);
     keys.any(|key| key == "kubernetes.io/hostname")
@@ -54,7 +54,7 @@ fn reaches(term: Node, namespace: Option<&str>) -> bool {
     let mut named = term.items_at("namespaces").peekable();
     let is_own = |one: Node| {
         let name = one.text();
-        namespace.is_none_or(|own| own == name) || placeholder::is_unknown(&name)
+        namespace.is_none_or(|own| own == name) || placeholder::is_placeholder(&name)
     };
     named.peek().is_none() || term.get("namespaceSelector").is_some() || named.any(is_own)
 }
@@ -90,12 +90,12 @@ const GIVEN: &[&str] = &[
 
 /// Whether a selector has a placeholder or a run-time label.
 fn has_unknown(selector: Node) -> bool {
-    let is_given = |key: &str| GIVEN.contains(&key) || placeholder::is_unknown(key);
+    let is_given = |key: &str| GIVEN.contains(&key) || placeholder::is_placeholder(key);
     let mut labels = selector.entries_at("matchLabels");
     let mut expressions = selector.items_at("matchExpressions");
     labels.any(|value| {
         let key = value.key_text().unwrap_or_default();
-        is_given(&key) || placeholder::is_unknown(&value.text())
+        is_given(&key) || placeholder::is_placeholder(&value.text())
     }) || expressions.any(|it| it.get("key").is_some_and(|key| is_given(&key.text())))
 }
 

@@ -46,7 +46,7 @@ fn incomplete(context: &WorkloadContext, constraint: Node) {
     };
     let unknown = constraint.get("whenUnsatisfiable").filter(|node| {
         let word = node.text();
-        !matches!(&*word, "DoNotSchedule" | "ScheduleAnyway") && !placeholder::is_unknown(&word)
+        !matches!(&*word, "DoNotSchedule" | "ScheduleAnyway") && !placeholder::is_placeholder(&word)
     });
     let (case, mark, message) = match (key, below_one("maxSkew"), below_one("minDomains"), unknown)
     {

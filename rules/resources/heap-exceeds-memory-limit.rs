@@ -4,8 +4,8 @@ use seaworthy_base::value::Quantity;
 use seaworthy_engine::ContainerContext;
 use seaworthy_model::Container;
 
-use super::amount::{Amount, amount};
-use super::heap::{MemoryKind, Setting, settings};
+use super::amount::{WrittenQuantity, amount};
+use super::heap::{MemoryKind, MemorySetting, settings};
 
 pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     let limit = context.container.node.at("/resources/limits/memory");
@@ -21,7 +21,7 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
 }
 
 /// Java does not start if the initial heap exceeds the maximum.
-fn inverted<'t>(context: &ContainerContext<'_, 't>, settings: &[Setting<'t>]) {
+fn inverted<'t>(context: &ContainerContext<'_, 't>, settings: &[MemorySetting<'t>]) {
     let of = |what| settings.iter().find(|setting| setting.what == what);
     if let (Some(first), Some(most)) = (of(MemoryKind::FirstHeap), of(MemoryKind::Heap))
         && first.size > most.size
@@ -39,7 +39,11 @@ fn inverted<'t>(context: &ContainerContext<'_, 't>, settings: &[Setting<'t>]) {
     }
 }
 
-fn evaluate<'t>(context: &ContainerContext<'_, 't>, setting: &Setting<'t>, limit: &Amount<'t>) {
+fn evaluate<'t>(
+    context: &ContainerContext<'_, 't>,
+    setting: &MemorySetting<'t>,
+    limit: &WrittenQuantity<'t>,
+) {
     let tight = limit.value.percent(most_of_limit(context.container));
     let is_tight = match setting.what {
         MemoryKind::Heap => {

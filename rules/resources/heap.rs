@@ -6,7 +6,7 @@ use seaworthy_model::Container;
 use seaworthy_yaml::Node;
 
 /// A flag or variable that sets a memory size.
-pub(super) struct Setting<'t> {
+pub(super) struct MemorySetting<'t> {
     node: Node<'t>,
     /// The flag as it is written.
     pub(super) text: String,
@@ -31,7 +31,7 @@ pub(super) enum MemoryKind {
     Percentage,
 }
 
-impl<'t> Setting<'t> {
+impl<'t> MemorySetting<'t> {
     /// Its location.
     pub(super) fn mark(&self) -> Anchor<'static, 't> {
         Anchor::text_in(self.node, &self.text)
@@ -52,30 +52,30 @@ const JAVA_VARIABLES: &[&str] = &[
 ];
 
 /// Returns the container's settings. If a flag repeats in one value, the last applies.
-pub(super) fn settings(container: Container<'_>) -> Vec<Setting<'_>> {
+pub(super) fn settings(container: Container<'_>) -> Vec<MemorySetting<'_>> {
     let mut found = Vec::new();
     for variable in container.node.items_at("env") {
         if let (Some(name), Some(value)) = (variable.get("name"), variable.get("value")) {
-            of_variable(&name.text(), value, &mut found);
+            add_variable_settings(&name.text(), value, &mut found);
         }
     }
-    of_arguments(container, &mut found);
+    add_arguments_settings(container, &mut found);
     found
 }
 
-fn of_variable<'t>(name: &str, value: Node<'t>, out: &mut Vec<Setting<'t>>) {
+fn add_variable_settings<'t>(name: &str, value: Node<'t>, out: &mut Vec<MemorySetting<'t>>) {
     let text = value.text();
-    if placeholder::is_unknown(&text) {
+    if placeholder::is_placeholder(&text) {
         return;
     }
     if JAVA_VARIABLES.contains(&name) {
-        of_flags(value, java, out);
+        add_flags_settings(value, java, out);
     } else if name == "NODE_OPTIONS" {
-        of_flags(value, node_js, out);
+        add_flags_settings(value, node_js, out);
     } else if name == "GOMEMLIMIT"
         && let Some(size) = go_size(&text)
     {
-        out.push(Setting {
+        out.push(MemorySetting {
             node: value,
             text: text.into_owned(),
             what: MemoryKind::SoftLimit,
@@ -85,9 +85,9 @@ fn of_variable<'t>(name: &str, value: Node<'t>, out: &mut Vec<Setting<'t>>) {
 }
 
 /// Parses a flag into its kind and size.
-type Flag = fn(&str) -> Option<(MemoryKind, Quantity)>;
+type FlagParser = fn(&str) -> Option<(MemoryKind, Quantity)>;
 
-fn of_flags<'t>(node: Node<'t>, flag: Flag, out: &mut Vec<Setting<'t>>) {
+fn add_flags_settings<'t>(node: Node<'t>, flag: FlagParser, out: &mut Vec<MemorySetting<'t>>) {
     let first = out.len();
     for word in node.text().split_whitespace() {
         let Some((what, size)) = flag(word) else {
@@ -96,7 +96,7 @@ fn of_flags<'t>(node: Node<'t>, flag: Flag, out: &mut Vec<Setting<'t>>) {
         if let Some(at) = out[first..].iter().position(|other| other.what == what) {
             out.remove(first + at);
         }
-        out.push(Setting {
+        out.push(MemorySetting {
             node,
             text: word.to_owned(),
             what,
@@ -105,24 +105,24 @@ fn of_flags<'t>(node: Node<'t>, flag: Flag, out: &mut Vec<Setting<'t>>) {
     }
 }
 
-fn of_arguments<'t>(container: Container<'t>, out: &mut Vec<Setting<'t>>) {
+fn add_arguments_settings<'t>(container: Container<'t>, out: &mut Vec<MemorySetting<'t>>) {
     let lists = ["command", "args"].into_iter();
     let lists = lists.filter_map(|list| container.node.get(list));
     let image = container.node.text_at("image");
     let image = image.as_deref().and_then(ImageReference::parse);
     let program = image.and_then(|image| image.path.rsplit('/').next());
     let mut before = String::new();
-    let mut found: Vec<Setting<'t>> = Vec::new();
+    let mut found: Vec<MemorySetting<'t>> = Vec::new();
     for node in lists.flat_map(Node::items) {
         let text = node.text();
-        let flags = [java as Flag, node_js];
+        let flags = [java as FlagParser, node_js];
         let known = flags.iter().find_map(|flag| flag(&text));
-        let known = known.or_else(|| of_database(program.unwrap_or_default(), &before, &text));
+        let known = known.or_else(|| database_buffer(program.unwrap_or_default(), &before, &text));
         if let Some((what, size)) = known
-            && !placeholder::is_unknown(&text)
+            && !placeholder::is_placeholder(&text)
         {
             found.retain(|other| other.what != what);
-            found.push(Setting {
+            found.push(MemorySetting {
                 node,
                 text: text.clone().into_owned(),
                 what,
@@ -163,7 +163,7 @@ fn node_js(word: &str) -> Option<(MemoryKind, Quantity)> {
 }
 
 /// Buffers of PostgreSQL, MySQL, Redis and memcached, as arguments of their images.
-fn of_database(program: &str, before: &str, word: &str) -> Option<(MemoryKind, Quantity)> {
+fn database_buffer(program: &str, before: &str, word: &str) -> Option<(MemoryKind, Quantity)> {
     let size = match program {
         "postgres" | "postgis" | "timescaledb" | "pgvector" => {
             let size = word

@@ -37,7 +37,7 @@ pub(super) fn namespaces(context: &SetContext, params: Params, kind: &str) {
         }
     }
     found.retain(|name, _| {
-        !ruled.contains(name) && !OWN.contains(&&**name) && !placeholder::is_unknown(name)
+        !ruled.contains(name) && !OWN.contains(&&**name) && !placeholder::is_placeholder(name)
     });
     for (name, (index, node)) in found {
         let message = format!("Namespace `{name}` has no {kind}");

@@ -17,7 +17,7 @@ const MAX_POLICIES: usize = 32;
 
 /// The policies and objects of a namespace, as indexes into the set.
 #[derive(Default)]
-struct Namespace {
+struct NamespaceContent {
     quotas: Vec<usize>,
     ranges: Vec<usize>,
     /// All its objects.
@@ -30,7 +30,7 @@ pub(crate) fn check(context: &SetContext) {
     if context.graph().is_patched() {
         return;
     }
-    let mut namespaces: FxHashMap<Option<Cow<'_, str>>, Namespace> = FxHashMap::default();
+    let mut namespaces: FxHashMap<Option<Cow<'_, str>>, NamespaceContent> = FxHashMap::default();
     for (index, object) in context.indexed() {
         if object.is("", "Namespace") {
             let name = Some(object.name.clone());

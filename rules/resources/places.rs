@@ -7,23 +7,23 @@ use seaworthy_model::{Container, PodSpec};
 use seaworthy_yaml::Node;
 
 /// A field with a quantity.
-pub(super) struct Place<'t> {
+pub(super) struct QuantityField<'t> {
     /// The scalar.
     pub(super) node: Node<'t>,
-    pub(super) purpose: Purpose<'t>,
+    pub(super) purpose: QuantityPurpose<'t>,
     /// The measured resource.
     pub(super) measure: Measure,
     /// The role of the amount.
-    pub(super) bound: Bound,
+    pub(super) bound: AmountRole,
     /// The container it belongs to.
     pub(super) container: Option<Container<'t>>,
 }
 
 /// The purpose of a quantity. It is formatted lazily, because most quantities are fine.
 #[derive(Clone)]
-pub(super) enum Purpose<'t> {
-    Request(Owner<'t>),
-    Limit(Owner<'t>),
+pub(super) enum QuantityPurpose<'t> {
+    Request(AmountOwner<'t>),
+    Limit(AmountOwner<'t>),
     Quota,
     Field(&'static str),
     SizeLimit(Node<'t>),
@@ -31,7 +31,7 @@ pub(super) enum Purpose<'t> {
 
 /// The owner of a request or limit.
 #[derive(Clone)]
-pub(super) enum Owner<'t> {
+pub(super) enum AmountOwner<'t> {
     Container(Container<'t>),
     Pod,
     Claim(Cow<'t, str>),
@@ -55,7 +55,7 @@ pub(super) enum Measure {
 
 /// The role of the amount.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Bound {
+pub(super) enum AmountRole {
     /// An upper limit.
     Limit,
     /// A request.
@@ -64,22 +64,26 @@ pub(super) enum Bound {
     Frame,
 }
 
-impl Place<'_> {
+impl QuantityField<'_> {
     /// Describes the field: "memory limit of container `app`".
     pub(super) fn what(&self) -> String {
         let resource = self.node.key_text().unwrap_or_default();
         match &self.purpose {
-            Purpose::Request(owner) => format!("{resource} request of {}", owner.words()),
-            Purpose::Limit(owner) => format!("{resource} limit of {}", owner.words()),
-            Purpose::Quota => format!("{resource} quota"),
-            Purpose::Field(field) => format!("`{field}` of {resource}"),
-            Purpose::SizeLimit(volume) => format!("size limit of volume `{}`", name(*volume)),
+            QuantityPurpose::Request(owner) => {
+                format!("{resource} request of {}", owner.describe())
+            }
+            QuantityPurpose::Limit(owner) => format!("{resource} limit of {}", owner.describe()),
+            QuantityPurpose::Quota => format!("{resource} quota"),
+            QuantityPurpose::Field(field) => format!("`{field}` of {resource}"),
+            QuantityPurpose::SizeLimit(volume) => {
+                format!("size limit of volume `{}`", name(*volume))
+            }
         }
     }
 }
 
-impl Owner<'_> {
-    fn words(&self) -> String {
+impl AmountOwner<'_> {
+    fn describe(&self) -> String {
         match self {
             Self::Container(container) => format!("container `{}`", container.name()),
             Self::Pod => "the pod".to_owned(),
@@ -94,97 +98,115 @@ fn name(node: Node<'_>) -> Cow<'_, str> {
 }
 
 /// Returns all quantity fields of the object.
-pub(super) fn places<'t>(context: &ObjectContext<'_, 't>) -> Vec<Place<'t>> {
+pub(super) fn places<'t>(context: &ObjectContext<'_, 't>) -> Vec<QuantityField<'t>> {
     let mut places = Vec::new();
     let object = context.object;
     if let Some(workload) = context.as_workload() {
-        of_pod(workload.pod, &mut places);
+        add_pod_quantities(workload.pod, &mut places);
     }
     let root = context.node;
     match (object.intended_group(), &*object.kind) {
         ("", "PersistentVolumeClaim") => {
-            of_claim(root, Owner::Claim(object.name.clone()), &mut places);
+            add_claim_quantities(root, AmountOwner::Claim(object.name.clone()), &mut places);
         }
         ("apps", "StatefulSet") => {
             for claim in root.items_at("/spec/volumeClaimTemplates") {
                 let owner = claim.get("metadata").map(name).unwrap_or_default();
-                of_claim(claim, Owner::Claim(owner), &mut places);
+                add_claim_quantities(claim, AmountOwner::Claim(owner), &mut places);
             }
         }
-        ("", "LimitRange") => of_limit_range(root, &mut places),
+        ("", "LimitRange") => add_limit_range_quantities(root, &mut places),
         ("", "ResourceQuota") => {
             push_list(
                 root.at("/spec/hard"),
-                Bound::Frame,
-                &Purpose::Quota,
+                AmountRole::Frame,
+                &QuantityPurpose::Quota,
                 &mut places,
             );
         }
-        ("autoscaling.k8s.io", "VerticalPodAutoscaler") => of_autoscaler(root, &mut places),
+        ("autoscaling.k8s.io", "VerticalPodAutoscaler") => {
+            add_autoscaler_quantities(root, &mut places)
+        }
         _ => {}
     }
     places
 }
 
-fn of_pod<'t>(pod: &PodSpec<'t>, places: &mut Vec<Place<'t>>) {
+fn add_pod_quantities<'t>(pod: &PodSpec<'t>, places: &mut Vec<QuantityField<'t>>) {
     for container in pod.containers() {
         let first = places.len();
         let resources = container.node.get("resources");
-        of_resources(resources, Owner::Container(container), places);
+        add_resources_quantities(resources, AmountOwner::Container(container), places);
         for place in &mut places[first..] {
             place.container = Some(container);
         }
     }
-    of_resources(pod.spec.get("resources"), Owner::Pod, places);
+    add_resources_quantities(pod.spec.get("resources"), AmountOwner::Pod, places);
     for volume in pod.volumes() {
         let source = volume.get("emptyDir");
         if let Some(node) = source.and_then(|source| source.get("sizeLimit")) {
-            places.push(Place {
+            places.push(QuantityField {
                 node,
-                purpose: Purpose::SizeLimit(volume),
+                purpose: QuantityPurpose::SizeLimit(volume),
                 measure: Measure::Storage,
-                bound: Bound::Limit,
+                bound: AmountRole::Limit,
                 container: None,
             });
         }
         if let Some(claim) = volume.at("/ephemeral/volumeClaimTemplate") {
-            of_claim(claim, Owner::Volume(volume), places);
+            add_claim_quantities(claim, AmountOwner::Volume(volume), places);
         }
     }
 }
 
-fn of_resources<'t>(resources: Option<Node<'t>>, owner: Owner<'t>, places: &mut Vec<Place<'t>>) {
+fn add_resources_quantities<'t>(
+    resources: Option<Node<'t>>,
+    owner: AmountOwner<'t>,
+    places: &mut Vec<QuantityField<'t>>,
+) {
     let Some(resources) = resources else {
         return;
     };
     let (requests, limits) = (resources.get("requests"), resources.get("limits"));
     push_list(
         requests,
-        Bound::Request,
-        &Purpose::Request(owner.clone()),
+        AmountRole::Request,
+        &QuantityPurpose::Request(owner.clone()),
         places,
     );
-    push_list(limits, Bound::Limit, &Purpose::Limit(owner), places);
+    push_list(
+        limits,
+        AmountRole::Limit,
+        &QuantityPurpose::Limit(owner),
+        places,
+    );
 }
 
-fn of_claim<'t>(claim: Node<'t>, owner: Owner<'t>, places: &mut Vec<Place<'t>>) {
-    of_resources(claim.at("/spec/resources"), owner, places);
+fn add_claim_quantities<'t>(
+    claim: Node<'t>,
+    owner: AmountOwner<'t>,
+    places: &mut Vec<QuantityField<'t>>,
+) {
+    add_resources_quantities(claim.at("/spec/resources"), owner, places);
 }
 
-fn of_limit_range<'t>(root: Node<'t>, places: &mut Vec<Place<'t>>) {
+fn add_limit_range_quantities<'t>(root: Node<'t>, places: &mut Vec<QuantityField<'t>>) {
     let fields = [
-        ("min", Bound::Frame),
-        ("max", Bound::Frame),
-        ("default", Bound::Limit),
-        ("defaultRequest", Bound::Request),
+        ("min", AmountRole::Frame),
+        ("max", AmountRole::Frame),
+        ("default", AmountRole::Limit),
+        ("defaultRequest", AmountRole::Request),
     ];
     for limit in root.items_at("/spec/limits") {
         push_fields(limit, &fields, places);
     }
 }
 
-fn of_autoscaler<'t>(root: Node<'t>, places: &mut Vec<Place<'t>>) {
-    let fields = [("minAllowed", Bound::Frame), ("maxAllowed", Bound::Limit)];
+fn add_autoscaler_quantities<'t>(root: Node<'t>, places: &mut Vec<QuantityField<'t>>) {
+    let fields = [
+        ("minAllowed", AmountRole::Frame),
+        ("maxAllowed", AmountRole::Limit),
+    ];
     for policy in root.items_at("/spec/resourcePolicy/containerPolicies") {
         push_fields(policy, &fields, places);
     }
@@ -192,23 +214,28 @@ fn of_autoscaler<'t>(root: Node<'t>, places: &mut Vec<Place<'t>>) {
 
 fn push_fields<'t>(
     mapping: Node<'t>,
-    fields: &[(&'static str, Bound)],
-    places: &mut Vec<Place<'t>>,
+    fields: &[(&'static str, AmountRole)],
+    places: &mut Vec<QuantityField<'t>>,
 ) {
     for &(field, bound) in fields {
-        push_list(mapping.get(field), bound, &Purpose::Field(field), places);
+        push_list(
+            mapping.get(field),
+            bound,
+            &QuantityPurpose::Field(field),
+            places,
+        );
     }
 }
 
 fn push_list<'t>(
     list: Option<Node<'t>>,
-    bound: Bound,
-    purpose: &Purpose<'t>,
-    places: &mut Vec<Place<'t>>,
+    bound: AmountRole,
+    purpose: &QuantityPurpose<'t>,
+    places: &mut Vec<QuantityField<'t>>,
 ) {
     for node in list.into_iter().flat_map(Node::entries) {
         let name = node.key_text().unwrap_or_default();
-        places.push(Place {
+        places.push(QuantityField {
             node,
             purpose: purpose.clone(),
             measure: measure(&name),

@@ -2,7 +2,7 @@
 
 use seaworthy_base::value::Quantity;
 use seaworthy_engine::{Anchor, SetContext};
-use seaworthy_model::{Object, Role, Workload, WorkloadRole, role_of_image};
+use seaworthy_model::{ContainerKind, Object, Workload, WorkloadRole, role_of_image};
 use seaworthy_yaml::Node;
 
 use super::amount::amount;
@@ -60,7 +60,7 @@ pub(crate) fn check(context: &SetContext) {
 /// Whether the main container has a platform role. Sidecar proxies and toolbox shells do not count.
 fn is_platform(workload: Workload) -> bool {
     let mut containers = workload.pod.containers();
-    let Some(first) = containers.find(|it| it.role == Role::Regular) else {
+    let Some(first) = containers.find(|it| it.kind == ContainerKind::Regular) else {
         return false;
     };
     let image = first.node.text_at("image");
@@ -86,7 +86,7 @@ fn best_effort<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) -> 
     {
         return None;
     }
-    let container = containers.find(|container| container.role == Role::Regular)?;
+    let container = containers.find(|container| container.kind == ContainerKind::Regular)?;
     let mark = Anchor::missing(container.node, "resources");
     let name = &workload.object.name;
     let has_priority = workload.pod.spec.get("priorityClassName").is_some();

@@ -3,7 +3,7 @@
 
 use seaworthy_base::value::Quantity;
 use seaworthy_engine::ObjectContext;
-use seaworthy_model::{Container, PodSpec, Role};
+use seaworthy_model::{Container, ContainerKind, PodSpec};
 use seaworthy_yaml::Node;
 
 use super::amount::{amount, amount_under, amounts};
@@ -33,7 +33,7 @@ fn above_limit(context: &ObjectContext, resources: Node, containers: &[Container
     let limits = resources.get("limits")?;
     for container in containers
         .iter()
-        .filter(|container| container.role == Role::Regular)
+        .filter(|container| container.kind == ContainerKind::Regular)
     {
         let own = container.node.at("/resources/limits");
         for (name, limit) in amounts(own) {
@@ -61,12 +61,12 @@ fn above_limit(context: &ObjectContext, resources: Node, containers: &[Container
 fn sum_of_requests(containers: &[Container], resource: &str) -> Option<Quantity> {
     let mut together = Quantity::from_units(0);
     let mut peak = Quantity::from_units(0);
-    let (init, regular): (Vec<&Container<'_>>, Vec<_>) = containers
-        .iter()
-        .partition(|container| matches!(container.role, Role::Init | Role::Sidecar));
+    let (init, regular): (Vec<&Container<'_>>, Vec<_>) = containers.iter().partition(|container| {
+        matches!(container.kind, ContainerKind::Init | ContainerKind::Sidecar)
+    });
     for container in init {
         let request = request_of(container.node, resource)?;
-        if container.role == Role::Sidecar {
+        if container.kind == ContainerKind::Sidecar {
             together = together + request;
         } else {
             peak = peak.max(together + request);
@@ -74,7 +74,7 @@ fn sum_of_requests(containers: &[Container], resource: &str) -> Option<Quantity>
     }
     for container in regular
         .into_iter()
-        .filter(|container| container.role == Role::Regular)
+        .filter(|container| container.kind == ContainerKind::Regular)
     {
         together = together + request_of(container.node, resource)?;
     }

@@ -4,7 +4,7 @@ use seaworthy_engine::ObjectContext;
 use seaworthy_model::Container;
 use seaworthy_yaml::Node;
 
-use super::amount::{Amount, amount, amount_under, amounts};
+use super::amount::{WrittenQuantity, amount, amount_under, amounts};
 use super::{pod_level, ranges};
 
 pub(crate) fn check(context: &ObjectContext) {
@@ -83,7 +83,7 @@ fn above_default<'t>(
     context: &ObjectContext<'_, 't>,
     subject_text: impl Fn() -> String,
     resource: &str,
-    request: &Amount<'t>,
+    request: &WrittenQuantity<'t>,
 ) -> Option<()> {
     let namespace = context.object.namespace.as_deref();
     let default = amount(context.default_limit(namespace, resource)?)?;

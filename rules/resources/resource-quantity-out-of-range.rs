@@ -4,7 +4,7 @@ use seaworthy_base::value::Quantity;
 use seaworthy_engine::ContainerContext;
 use seaworthy_yaml::Node;
 
-use super::amount::{Amount, amounts};
+use super::amount::{WrittenQuantity, amounts};
 
 pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     let mut bounds = ["min", "max", "max-ratio"].into_iter();
@@ -30,7 +30,7 @@ fn compare(
     context: &ContainerContext,
     what: &str,
     resource: &str,
-    amount: &Amount,
+    amount: &WrittenQuantity,
     (bound, case): (&str, &str),
 ) -> Option<()> {
     let word = context.params.word(bound, resource)?;
@@ -55,7 +55,7 @@ fn ratio<'t>(
     context: &ContainerContext<'_, 't>,
     resources: Node<'t>,
     resource: &str,
-    limit: &Amount<'t>,
+    limit: &WrittenQuantity<'t>,
 ) -> Option<()> {
     let word = context.params.word("max-ratio", resource)?;
     let most = Quantity::parse(&word)?;

@@ -7,7 +7,7 @@ use seaworthy_base::value::quantity::Suffix;
 use seaworthy_engine::ObjectContext;
 
 use super::amount;
-use super::places::{Bound, Measure, Place, Purpose, places};
+use super::places::{AmountRole, Measure, QuantityField, QuantityPurpose, places};
 
 pub(crate) fn check(context: &ObjectContext) {
     for place in places(context) {
@@ -25,7 +25,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn evaluate(place: &Place, text: &str) -> Option<(&'static str, Cow<'static, str>)> {
+fn evaluate(place: &QuantityField, text: &str) -> Option<(&'static str, Cow<'static, str>)> {
     let (Some(value), Some(suffix)) = (Quantity::parse(text), Quantity::suffix(text)) else {
         let instead =
             likely(text).map_or_else(String::new, |likely| format!("; did you mean `{likely}`?"));
@@ -44,7 +44,7 @@ fn evaluate(place: &Place, text: &str) -> Option<(&'static str, Cow<'static, str
 }
 
 fn cpu(
-    bound: Bound,
+    bound: AmountRole,
     value: Quantity,
     suffix: Suffix,
     text: &str,
@@ -56,13 +56,13 @@ fn cpu(
         return Some(("cpu-tiny", "below the minimum of `1m`".into()));
     }
     // The kernel's smallest quota is 1 ms in 100 ms.
-    if bound == Bound::Limit && value < Quantity::from_millis(10) {
+    if bound == AmountRole::Limit && value < Quantity::from_millis(10) {
         return Some((
             "cpu-tiny",
             "less than 1 % of a core; whole cores have no `m`".into(),
         ));
     }
-    let is_many = value > Quantity::from_units(256) && bound != Bound::Frame;
+    let is_many = value > Quantity::from_units(256) && bound != AmountRole::Frame;
     is_many.then(|| {
         (
             "cpu-many",
@@ -72,7 +72,7 @@ fn cpu(
 }
 
 fn bytes(
-    place: &Place,
+    place: &QuantityField,
     value: Quantity,
     suffix: Suffix,
     text: &str,
@@ -86,13 +86,14 @@ fn bytes(
         return Some(("milli", format!("in millibytes{instead}").into()));
     }
     // A volume for one small file.
-    let is_scratch =
-        matches!(place.purpose, Purpose::SizeLimit(_)) && suffix != Suffix::Absent && is_small;
+    let is_scratch = matches!(place.purpose, QuantityPurpose::SizeLimit(_))
+        && suffix != Suffix::Absent
+        && is_small;
     if place.measure == Measure::HugePages || is_scratch {
         return None;
     }
-    if is_small && place.bound != Bound::Frame {
-        let case = if place.bound == Bound::Limit {
+    if is_small && place.bound != AmountRole::Frame {
+        let case = if place.bound == AmountRole::Limit {
             "tiny"
         } else {
             "tiny-request"
@@ -108,7 +109,7 @@ fn bytes(
         Measure::Memory => Quantity::from_units(1 << 40),
         _ => Quantity::from_units(1 << 50),
     };
-    let is_huge = value > most && place.bound != Bound::Frame;
+    let is_huge = value > most && place.bound != AmountRole::Frame;
     is_huge.then(|| ("huge", "which is implausibly large".into()))
 }
 

@@ -11,7 +11,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let hard = context.node.at("/spec/hard")?;
     for amount in hard.entries() {
         let key = amount.key_text().unwrap_or_default();
-        if placeholder::is_unknown(&key) {
+        if placeholder::is_placeholder(&key) {
             continue;
         }
         let Some((case, help)) = uncounted(&key) else {

@@ -1,12 +1,12 @@
 //! Formats field paths for messages.
 
 use seaworthy_api::Fault;
-use seaworthy_engine::{Diagnostic, ObjectContext};
+use seaworthy_engine::{ObjectContext, ViolationBuilder};
 use seaworthy_model::pointer_to;
 use seaworthy_yaml::Node;
 
 /// Marks a finding that rests only on a built-in operator schema, and returns whether it does. The cluster might run another release.
-pub(super) fn mark_built_in(context: &ObjectContext, found: Diagnostic) -> bool {
+pub(super) fn mark_built_in(context: &ObjectContext, found: ViolationBuilder) -> bool {
     let Some(known) = context.operator_kind(context.object) else {
         return false;
     };

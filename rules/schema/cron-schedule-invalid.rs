@@ -1,13 +1,13 @@
 //! Schedules that are invalid or never run.
 
-use seaworthy_api::validation::Topic;
+use seaworthy_api::validation::ErrorTopic;
 use seaworthy_base::value::cron;
 use seaworthy_engine::ObjectContext;
 
 use super::refused;
 
 pub(crate) fn check(context: &ObjectContext) {
-    refused::report_errors(context, Topic::Schedule);
+    refused::report_errors(context, ErrorTopic::Schedule);
     let object = context.object;
     if !context.object.is("batch", "CronJob") {
         return;

@@ -1,13 +1,13 @@
 //! Fields that the kind does not have.
 
-use seaworthy_api::Problem;
+use seaworthy_api::FaultKind;
 use seaworthy_engine::{Anchor, ObjectContext};
 
 use super::api;
 
 pub(crate) fn check(context: &ObjectContext) {
     for fault in context.faults(context.index) {
-        if let Problem::Unknown(hint) = &fault.problem {
+        if let FaultKind::Unknown(hint) = &fault.problem {
             let path = api::path(context.object.root, fault.node);
             let message = format!("`{}` has no field `{path}`", context.object.kind);
             let found = context.report(Anchor::Key(fault.node), message);

@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 use seaworthy_base::value::{Grammar, ip};
 use seaworthy_engine::ObjectContext;
-use seaworthy_model::{Object, every};
+use seaworthy_model::{Object, select_all};
 use seaworthy_yaml::{Kind, Node};
 
 use super::api;
@@ -82,7 +82,7 @@ fn addresses<'t>(object: &Object<'t>) -> Vec<ServerWarning<'t>> {
         let own = places
             .iter()
             .filter(|(group, kind, _)| object.is(group, kind));
-        own.flat_map(|(.., pointer)| every(object.root, pointer))
+        own.flat_map(|(.., pointer)| select_all(object.root, pointer))
     };
     let networks = of(NETWORKS).map(|node| (node, network_warning(&node.text())));
     let addresses = of(ADDRESSES).map(|node| (node, address_warning(&node.text())));

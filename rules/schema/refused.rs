@@ -1,9 +1,9 @@
 //! Shared reporting for API server validation errors.
 
-use seaworthy_api::validation::{FieldErrorKind, Invalid, Place, Topic};
-use seaworthy_api::{Fault, Problem};
+use seaworthy_api::validation::{ErrorPlace, ErrorTopic, FieldErrorKind, Invalid};
+use seaworthy_api::{Fault, FaultKind};
 use seaworthy_base::span::SourceId;
-use seaworthy_engine::{Anchor, Diagnostic, ObjectContext};
+use seaworthy_engine::{Anchor, ObjectContext, ViolationBuilder};
 use seaworthy_yaml::{Document, Node};
 
 use super::api;
@@ -43,7 +43,7 @@ const GRAMMARS: [(&str, &str, &str); 6] = [
 ];
 
 /// Reports the validation errors with these topics.
-pub(super) fn report_errors(context: &ObjectContext, topic: Topic) {
+pub(super) fn report_errors(context: &ObjectContext, topic: ErrorTopic) {
     let index = context.index;
     let refusals = context.refusals(index).iter();
     for refusal in refusals.filter(|refusal| refusal.topic == topic) {
@@ -61,12 +61,14 @@ pub(super) fn report_errors(context: &ObjectContext, topic: Topic) {
 fn is_given(refusal: &Invalid) -> bool {
     let is_selector =
         matches!(&refusal.error, FieldErrorKind::Invalid(why) if why.starts_with("empty selector"));
-    refusal.topic == Topic::Name || is_selector || matches!(refusal.place, Place::Missing(..))
+    refusal.topic == ErrorTopic::Name
+        || is_selector
+        || matches!(refusal.place, ErrorPlace::Missing(..))
 }
 
 /// Whether the object has no containers because server-side apply merges it into a workload of a Flux release.
 fn extends_release(context: &ObjectContext, refusal: &Invalid) -> bool {
-    matches!(&refusal.place, Place::Missing(_, field) if *field == "containers")
+    matches!(&refusal.place, ErrorPlace::Missing(_, field) if *field == "containers")
         && context.objects.iter().any(|release| {
             release.is("helm.toolkit.fluxcd.io", "HelmRelease")
                 && context.object.name.starts_with(&*release.name)
@@ -75,7 +77,7 @@ fn extends_release(context: &ObjectContext, refusal: &Invalid) -> bool {
 
 /// Whether the error is a missing namespace, which a kustomization can supply.
 fn is_namespace(refusal: &Invalid) -> bool {
-    matches!(&refusal.place, Place::Missing(_, field) if *field == "namespace")
+    matches!(&refusal.place, ErrorPlace::Missing(_, field) if *field == "namespace")
 }
 
 fn is_kustomization((_, document): &(SourceId, Document)) -> bool {
@@ -91,12 +93,12 @@ fn is_reportable(faults: &[Fault], refusal: &Invalid) -> bool {
     faults
         .iter()
         .any(|fault| match (&fault.problem, &refusal.place) {
-            (Problem::Missing(field), Place::Missing(parent, missing)) => {
+            (FaultKind::Missing(field), ErrorPlace::Missing(parent, missing)) => {
                 fault.node.id() == parent.id() && *field == **missing
             }
             (
-                Problem::Unreadable(_) | Problem::Unquoted(_) | Problem::NotInEnum { .. },
-                Place::Value(node) | Place::Key(node),
+                FaultKind::Unreadable(_) | FaultKind::Unquoted(_) | FaultKind::NotInEnum { .. },
+                ErrorPlace::Value(node) | ErrorPlace::Key(node),
             ) => fault.node.id() == node.id(),
             _ => false,
         })
@@ -110,7 +112,7 @@ fn violation(context: &ObjectContext, root: Node, kind: &str, refusal: &Invalid)
         _ => None,
     };
     let message = match (&refusal.error, &refusal.place) {
-        (FieldErrorKind::Required(why), Place::Missing(_, field)) => {
+        (FieldErrorKind::Required(why), ErrorPlace::Missing(_, field)) => {
             with(format!("`{path}` needs the field `{field}`"), why)
         }
         (FieldErrorKind::Required(why), _) => with(format!("`{path}` must not be empty"), why),
@@ -136,13 +138,13 @@ fn violation(context: &ObjectContext, root: Node, kind: &str, refusal: &Invalid)
 fn place<'c>(
     context: &'c ObjectContext,
     root: Node,
-    place: &Place,
+    place: &ErrorPlace,
     message: String,
-) -> Diagnostic<'c> {
+) -> ViolationBuilder<'c> {
     let (parent, field) = match place {
-        Place::Key(node) => return context.report(Anchor::Key(*node), message),
-        Place::Value(node) => return context.report(*node, message),
-        Place::Missing(parent, field) => (*parent, field),
+        ErrorPlace::Key(node) => return context.report(Anchor::Key(*node), message),
+        ErrorPlace::Value(node) => return context.report(*node, message),
+        ErrorPlace::Missing(parent, field) => (*parent, field),
     };
     let violation = context.report(Anchor::missing(parent, field), message);
     let written = parent.get_written(field).map(Anchor::Key);

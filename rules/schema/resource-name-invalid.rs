@@ -1,10 +1,10 @@
 //! Invalid object names.
 
-use seaworthy_api::validation::Topic;
+use seaworthy_api::validation::ErrorTopic;
 use seaworthy_engine::ObjectContext;
 
 use super::refused;
 
 pub(crate) fn check(context: &ObjectContext) {
-    refused::report_errors(context, Topic::Name);
+    refused::report_errors(context, ErrorTopic::Name);
 }

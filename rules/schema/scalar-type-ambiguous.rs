@@ -1,6 +1,6 @@
 //! Unquoted scalars with an unintended type.
 
-use seaworthy_api::Problem;
+use seaworthy_api::FaultKind;
 use seaworthy_base::finding::{Applicability, Fix, Operation, Severity};
 use seaworthy_engine::ObjectContext;
 use seaworthy_engine::fix::FixBuilder;
@@ -13,7 +13,7 @@ const HIGHEST_MODE: i64 = 0o777;
 
 pub(crate) fn check(context: &ObjectContext) {
     for fault in context.faults(context.index) {
-        if let Problem::Unquoted(what) = fault.problem {
+        if let FaultKind::Unquoted(what) = fault.problem {
             unquoted(context, context.object.root, fault.node, what);
         }
     }

@@ -2,7 +2,7 @@
 
 use seaworthy_api::{OperatorKind, SchemaLookup, Scope, ServedKind};
 use seaworthy_base::value::{near, placeholder};
-use seaworthy_engine::{Anchor, Diagnostic, ObjectContext};
+use seaworthy_engine::{Anchor, ObjectContext, ViolationBuilder};
 use seaworthy_model::Object;
 
 /// Core group kinds that are not cluster objects: kubeconfig, the old scheduler policy and legacy OpenShift kinds.
@@ -27,7 +27,7 @@ pub(crate) fn check(context: &ObjectContext) {
     let object = context.object;
     let is_unknown = [&object.api_version, &object.kind]
         .iter()
-        .any(|text| placeholder::is_unknown(text));
+        .any(|text| placeholder::is_placeholder(text));
     // kustomize and kpt read such an object themselves.
     let is_local = object
         .annotation("config.kubernetes.io/local-config")
@@ -73,7 +73,7 @@ fn is_ignored(context: &ObjectContext) -> bool {
 }
 
 /// Reports a type that no cluster can serve: Kubernetes does not have it, and no CRD can define it.
-fn mistake<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
+fn mistake<'c>(context: &'c ObjectContext) -> Option<ViolationBuilder<'c>> {
     let object = context.object;
     let (api, name) = (&*object.api_version, &*object.kind);
     let current = seaworthy_api::current_kind(name);
@@ -109,7 +109,7 @@ fn mistake<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
 }
 
 /// Reports a kind that a CRD defines only in other versions or with a similar name.
-fn undefined<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
+fn undefined<'c>(context: &'c ObjectContext) -> Option<ViolationBuilder<'c>> {
     let object = context.object;
     let (api, name) = (&object.api_version, &object.kind);
     if context.custom.is_aggregated(api) {
@@ -175,7 +175,10 @@ fn kinds() -> impl DoubleEndedIterator<Item = &'static ServedKind> {
 }
 
 /// Lowers the confidence if the CRD is only a copy outside the set, while a chart of the set might install another version.
-fn lower_if_outdated<'c>(context: &ObjectContext, found: Diagnostic<'c>) -> Diagnostic<'c> {
+fn lower_if_outdated<'c>(
+    context: &ObjectContext,
+    found: ViolationBuilder<'c>,
+) -> ViolationBuilder<'c> {
     let (object, graph) = (context.object, context.graph());
     let has = |kind| graph.of_kind(kind, None).next().is_some();
     let is_copy = context.custom.declares(object.group(), &object.kind)
@@ -188,7 +191,7 @@ fn lower_if_outdated<'c>(context: &ObjectContext, found: Diagnostic<'c>) -> Diag
 }
 
 /// Reports a group, version or kind that is close to one of a built-in operator.
-fn unknown_to_operator<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
+fn unknown_to_operator<'c>(context: &'c ObjectContext) -> Option<ViolationBuilder<'c>> {
     let object = Some(context.object).filter(|object| !context.has_crd(object))?;
     let (api, kind) = (&object.api_version, &object.kind);
     let other_version = OperatorKind::preferred(object.group(), kind);

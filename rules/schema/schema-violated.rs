@@ -1,6 +1,6 @@
 //! Invalid values and missing required fields.
 
-use seaworthy_api::Problem;
+use seaworthy_api::FaultKind;
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::{Anchor, ObjectContext};
 
@@ -19,30 +19,31 @@ pub(crate) fn check(context: &ObjectContext) {
         };
         let (mark, message) = match &fault.problem {
             // Installation scripts fill in `CA_BUNDLE`.
-            Problem::Unreadable(_)
-                if path.ends_with(".caBundle") && placeholder::is_blank(&fault.node.text()) =>
+            FaultKind::Unreadable(_)
+                if path.ends_with(".caBundle")
+                    && placeholder::looks_like_placeholder(&fault.node.text()) =>
             {
                 continue;
             }
-            Problem::Unreadable(words) | Problem::NotInEnum { message: words, .. } => {
+            FaultKind::Unreadable(words) | FaultKind::NotInEnum { message: words, .. } => {
                 (Anchor::Value(fault.node), format!("`{owner}` {words}"))
             }
-            Problem::Unquoted(what) => {
+            FaultKind::Unquoted(what) => {
                 let message = format!("`{owner}` must be a string, not {what}");
                 (Anchor::Value(fault.node), message)
             }
             // A patch might add the field.
-            Problem::Missing(_) if context.graph().is_patched_at(context.index) => continue,
-            Problem::Missing(field) => {
+            FaultKind::Missing(_) if context.graph().is_patched_at(context.index) => continue,
+            FaultKind::Missing(field) => {
                 let parent = fault.node;
                 let message = format!("`{owner}` needs the field `{field}`");
                 (Anchor::missing(parent, field), message)
             }
-            Problem::Unknown(_)
-            | Problem::Dropped(_)
-            | Problem::Blank(_)
-            | Problem::NotEvaluated
-            | Problem::OverBudget => {
+            FaultKind::Unknown(_)
+            | FaultKind::Dropped(_)
+            | FaultKind::Blank(_)
+            | FaultKind::NotEvaluated
+            | FaultKind::OverBudget => {
                 continue;
             }
         };
@@ -51,7 +52,7 @@ pub(crate) fn check(context: &ObjectContext) {
             .fix(super::correction::fix(context, fault));
         let is_built_in = api::mark_built_in(context, found);
         if is_built_in
-            && matches!(fault.problem, Problem::Missing(_))
+            && matches!(fault.problem, FaultKind::Missing(_))
             && (DEFAULTING
                 .iter()
                 .any(|end| context.object.group().ends_with(end))
@@ -59,7 +60,7 @@ pub(crate) fn check(context: &ObjectContext) {
         {
             found.possible();
         }
-        if let Problem::NotInEnum { near, .. } = &fault.problem {
+        if let FaultKind::NotInEnum { near, .. } = &fault.problem {
             found.help(near.as_ref().map(|near| format!("did you mean `{near}`?")));
             // Another release of the operator might allow more values.
             // OpenShift also reads `Edge` as `edge`, and older ScrapeConfigs allow `node` for `Node`.

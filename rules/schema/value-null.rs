@@ -1,6 +1,6 @@
 //! Null values with an unexpected effect.
 
-use seaworthy_api::{Problem, Type};
+use seaworthy_api::{FaultKind, Type};
 use seaworthy_engine::{Anchor, ObjectContext};
 use seaworthy_model::Object;
 
@@ -11,7 +11,7 @@ const TEXTS: &[&str] = &["data", "matchLabels", "selector", "stringData"];
 
 pub(crate) fn check(context: &ObjectContext) {
     for fault in context.faults(context.index) {
-        let Problem::Blank(of) = fault.problem else {
+        let FaultKind::Blank(of) = fault.problem else {
             continue;
         };
         let path = api::path(context.object.root, fault.node);

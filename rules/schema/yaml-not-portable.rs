@@ -1,7 +1,7 @@
 //! YAML that Kubernetes accepts and strict YAML 1.2 parsers reject.
 
 use seaworthy_base::span::{Location, SourceId};
-use seaworthy_engine::{Diagnostic, SetContext};
+use seaworthy_engine::{SetContext, ViolationBuilder};
 use seaworthy_yaml::Document;
 
 /// Maximum number of labels per violation.
@@ -17,7 +17,7 @@ pub(crate) fn check(context: &SetContext) {
 
 /// Reports each kind of deviation once per document.
 fn check_document(context: &SetContext, source: SourceId, document: Document) {
-    let mut reported: Vec<(&str, Diagnostic)> = Vec::new();
+    let mut reported: Vec<(&str, ViolationBuilder)> = Vec::new();
     for lenience in document.leniences() {
         let (what, span) = (lenience.what, lenience.span);
         let location = Location { source, span };

@@ -41,9 +41,9 @@ fn keys(root: Node<'_>) -> Option<Keys<'_>> {
     } else if root.get("trustdata").is_some() && root.get("certs").is_some() {
         Some(("talos", "Talos'", at(root, TALOS_SECRETS)))
     } else if &*api_version == "v1" && &*kind == "Config" {
-        Some(("kubeconfig", "the kubeconfig's", of_users(root)))
+        Some(("kubeconfig", "the kubeconfig's", user_credentials(root)))
     } else if api_version.starts_with("kubeadm.k8s.io/") {
-        Some(("kubeadm", "kubeadm's", of_kubeadm(root)))
+        Some(("kubeadm", "kubeadm's", kubeadm_credentials(root)))
     } else if api_version.is_empty() && kind.is_empty() && is_k3s(root) {
         Some(("k3s", "the server's", at(root, &["/token", "/agent-token"])))
     } else {
@@ -88,7 +88,7 @@ fn dotted(pointer: &str) -> String {
 }
 
 /// Returns the user credentials of a kubeconfig, except those that `kubectl config view` redacted.
-fn of_users(root: Node<'_>) -> Vec<(String, Node<'_>)> {
+fn user_credentials(root: Node<'_>) -> Vec<(String, Node<'_>)> {
     let users = root.items_at("users");
     let keys = users.filter_map(|user| user.get("user")).flat_map(|user| {
         let key = user
@@ -102,7 +102,7 @@ fn of_users(root: Node<'_>) -> Vec<(String, Node<'_>)> {
     keys.collect()
 }
 
-fn of_kubeadm(root: Node<'_>) -> Vec<(String, Node<'_>)> {
+fn kubeadm_credentials(root: Node<'_>) -> Vec<(String, Node<'_>)> {
     let fixed = [
         "/certificateKey",
         "/controlPlane/certificateKey",
@@ -141,7 +141,7 @@ fn is_open(node: Node) -> bool {
     let text = node.text();
     node.kind() == Kind::Scalar
         && !text.is_empty()
-        && !placeholder::is_unknown(&text)
+        && !placeholder::is_placeholder(&text)
         && !text.starts_with('$')
         && !text.contains("://")
 }

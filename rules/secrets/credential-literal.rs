@@ -23,7 +23,7 @@ pub(crate) fn check(context: &ObjectContext) {
         return;
     }
     let encoded = context.node.get("data").filter(|_| is_secret);
-    let mut walk = Walk {
+    let mut walk = CredentialSearch {
         context,
         seen: FxHashSet::default(),
     };
@@ -38,20 +38,20 @@ pub(crate) fn check(context: &ObjectContext) {
 }
 
 /// A node and its name.
-type Named<'t> = (Node<'t>, Option<Node<'t>>);
+type NamedNode<'t> = (Node<'t>, Option<Node<'t>>);
 
 /// The minimum length of a credential.
 const SHORTEST: usize = 14;
 
-struct Walk<'a, 's, 't> {
+struct CredentialSearch<'a, 's, 't> {
     context: &'a ObjectContext<'s, 't>,
     /// The aliased nodes that were already visited.
     seen: FxHashSet<u32>,
 }
 
-impl<'t> Walk<'_, '_, 't> {
+impl<'t> CredentialSearch<'_, '_, 't> {
     /// `name` is the node's key, or the name of its variable.
-    fn visit(&mut self, node: Node<'t>, name: Option<Node<'t>>, pending: &mut Vec<Named<'t>>) {
+    fn visit(&mut self, node: Node<'t>, name: Option<Node<'t>>, pending: &mut Vec<NamedNode<'t>>) {
         if node.alias().is_some() && !self.seen.insert(node.id()) {
             return;
         }

@@ -145,7 +145,7 @@ pub(super) fn is_given(text: &str) -> bool {
     let lower = text.to_ascii_lowercase();
     !text.is_empty()
         && !is_uppercase_placeholder(text)
-        && !placeholder::is_unknown(text)
+        && !placeholder::is_placeholder(text)
         && !REFERENCES.iter().any(|start| lower.starts_with(start))
         && !CHOICES.contains(&&*lower)
         && !UNUSED.contains(&&*lower)
@@ -156,7 +156,7 @@ pub(super) fn is_given(text: &str) -> bool {
 /// Whether the text is a dummy such as `...` or `xxxxx` that is meant to be replaced.
 pub(super) fn is_dummy(text: &str) -> bool {
     let lower = text.trim().to_ascii_lowercase();
-    !placeholder::is_unknown(text) && DUMMY_VALUES.iter().any(|word| lower.contains(word))
+    !placeholder::is_placeholder(text) && DUMMY_VALUES.iter().any(|word| lower.contains(word))
 }
 
 /// Whether the text is a PEM private key with a dummy body.

@@ -44,7 +44,7 @@ pub(crate) fn is_secret(name: &str) -> bool {
 
 /// Matches a name without word separators. As a value, it can also be a password.
 fn ends_in_password(name: &str) -> bool {
-    let words = words(name);
+    let words = split_words(name);
     let last = words.last().map_or("", String::as_str);
     let before = last.strip_suffix("password").unwrap_or_default();
     !before.is_empty() && !words.iter().any(|word| SETTINGS.contains(&&**word))
@@ -55,7 +55,7 @@ pub(super) fn is_secret_by_words(name: &str) -> bool {
     if !mentions_secret(name) {
         return false;
     }
-    let words = words(name);
+    let words = split_words(name);
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
     if words.iter().any(|word| SETTINGS.contains(word)) {
         return false;
@@ -129,7 +129,7 @@ pub(super) fn may_hold_secret(name: &str) -> bool {
     if !mentions_secret(name) {
         return false;
     }
-    let words = words(name);
+    let words = split_words(name);
     let has = |list: &[&str]| words.iter().any(|word| list.contains(&&**word));
     let last = words.last().map_or("", String::as_str);
     has(&[
@@ -169,7 +169,7 @@ pub(super) fn may_name_an_object(name: &str) -> bool {
     if !mentions_secret(name) {
         return false;
     }
-    let words = words(name);
+    let words = split_words(name);
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
     match words.as_slice() {
         [
@@ -189,7 +189,7 @@ pub(super) fn may_name_a_key(name: &str) -> bool {
 }
 
 /// Splits a name into lowercase words, at separators and case changes.
-pub(super) fn words(name: &str) -> Vec<String> {
+pub(super) fn split_words(name: &str) -> Vec<String> {
     let chars: Vec<char> = name.chars().collect();
     let mut words = vec![String::new()];
     for (at, &c) in chars.iter().enumerate() {

@@ -32,10 +32,10 @@ fn violation(context: &ObjectContext, mark: Anchor, key: &str, what: &str) {
 
 /// Classifies personal data by its format or name.
 fn what(name: &str, value: &str) -> Option<&'static str> {
-    let words = names::words(name);
+    let words = names::split_words(name);
     let last = words.last().map(String::as_str);
     let value = value.trim();
-    if value.is_empty() || placeholder::is_unknown(value) || value.starts_with('$') {
+    if value.is_empty() || placeholder::is_placeholder(value) || value.starts_with('$') {
         return None;
     }
     // Numbers are often grouped with spaces.

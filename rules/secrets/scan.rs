@@ -86,7 +86,7 @@ pub fn secret_data(text: &str) -> Vec<Range<usize>> {
         return found;
     }
     // By column: the last `kind`, and the `data` that has come before it.
-    let mut mappings: Vec<(usize, bool, Option<Field<'_>>)> = Vec::new();
+    let mut mappings: Vec<(usize, bool, Option<NamedValue<'_>>)> = Vec::new();
     for field in fields(text) {
         if found.last().is_some_and(|last| field.start < last.end) {
             continue;
@@ -128,7 +128,7 @@ fn is_literal(word: &str) -> bool {
     !["{{", "${", "$("]
         .iter()
         .any(|start| word.starts_with(start))
-        && !placeholder::is_unknown(word)
+        && !placeholder::is_placeholder(word)
         && !literal::CHOICES.contains(&word)
 }
 
@@ -149,7 +149,7 @@ fn password_in_address(text: &str, start: usize) -> Option<Range<usize>> {
 
 /// A name and the start of its value: `name: value`, `"name": "value"`, `name=value` or `--name value`.
 #[derive(Clone, Copy)]
-struct Field<'t> {
+struct NamedValue<'t> {
     name: &'t str,
     /// The offset of the value.
     start: usize,
@@ -159,7 +159,7 @@ struct Field<'t> {
     starts_item: bool,
 }
 
-fn fields(text: &str) -> impl Iterator<Item = Field<'_>> {
+fn fields(text: &str) -> impl Iterator<Item = NamedValue<'_>> {
     let bytes = text.as_bytes();
     let skip = |at: usize, is_skipped: fn(&u8) -> bool| {
         at + bytes[at..]
@@ -194,7 +194,7 @@ fn fields(text: &str) -> impl Iterator<Item = Field<'_>> {
                         }
                         _ => continue,
                     };
-                    return Some(Field {
+                    return Some(NamedValue {
                         name: &text[start..at],
                         start: value,
                         column: (was_first && bytes.get(sign) == Some(&b':'))
@@ -209,7 +209,7 @@ fn fields(text: &str) -> impl Iterator<Item = Field<'_>> {
     })
 }
 
-impl Field<'_> {
+impl NamedValue<'_> {
     /// The value up to the first blank or separator, without quotes. It is cut off if it is long.
     fn first_word(self, text: &str) -> &str {
         let rest = text[self.start..].trim_start_matches(['"', '\'']);

@@ -80,7 +80,7 @@ fn open_value<'t>(secret: &Object<'t>, is_strict: bool) -> Option<(String, Node<
             "data" => String::from_utf8(base64(&written)?).ok()?,
             _ => written.clone().into_owned(),
         };
-        let is_open = !placeholder::is_unknown(&written) && !placeholder::is_unknown(&text);
+        let is_open = !placeholder::is_placeholder(&written) && !placeholder::is_placeholder(&text);
         let is_secret =
             names::is_secret(&key) && literal::is_secret(&text) || shape::find(&text).is_some();
         let is_guessable = names::is_secret(&key) && literal::is_first_guess(&key, &text);

@@ -18,7 +18,7 @@ pub(super) struct Credential {
 }
 
 /// The format of a credential.
-struct Shape {
+struct CredentialFormat {
     case: &'static str,
     what: &'static str,
     start: &'static str,
@@ -30,7 +30,7 @@ struct Shape {
 
 const MANY: usize = 4096;
 
-const SHAPES: &[Shape] = &[
+const SHAPES: &[CredentialFormat] = &[
     shape("aws", "an AWS access key", "AKIA", is_upper, (16, 16)),
     shape("aws", "an AWS access key", "ASIA", is_upper, (16, 16)),
     shape(
@@ -164,8 +164,8 @@ const fn shape(
     start: &'static str,
     body: fn(u8) -> bool,
     count: (usize, usize),
-) -> Shape {
-    Shape {
+) -> CredentialFormat {
+    CredentialFormat {
         case,
         what,
         start,
@@ -208,7 +208,7 @@ pub(super) fn find(text: &str) -> Option<Credential> {
     if text.len() < 20 || !may_hold(text) {
         return None;
     }
-    of_provider(text, is_random)
+    provider_credential(text, is_random)
         .or_else(|| jwt(text))
         .or_else(|| private_key(text))
 }
@@ -218,10 +218,10 @@ pub(super) fn example(text: &str) -> Option<Credential> {
     if text.len() < 20 || !may_hold(text) {
         return None;
     }
-    of_provider(text, |body| !is_random(body))
+    provider_credential(text, |body| !is_random(body))
 }
 
-fn of_provider(text: &str, is_meant: fn(&str) -> bool) -> Option<Credential> {
+fn provider_credential(text: &str, is_meant: fn(&str) -> bool) -> Option<Credential> {
     text.bytes().enumerate().find_map(|(at, byte)| {
         let shapes = BY_FIRST[usize::from(byte)].iter();
         shapes
@@ -231,7 +231,7 @@ fn of_provider(text: &str, is_meant: fn(&str) -> bool) -> Option<Credential> {
 }
 
 /// The formats by their first byte, so that one pass covers them all.
-static BY_FIRST: LazyLock<Vec<Vec<&Shape>>> = LazyLock::new(|| {
+static BY_FIRST: LazyLock<Vec<Vec<&CredentialFormat>>> = LazyLock::new(|| {
     let mut shapes = vec![Vec::new(); 256];
     for shape in SHAPES {
         let first = shape.start.bytes().next().unwrap_or_default();
@@ -240,7 +240,7 @@ static BY_FIRST: LazyLock<Vec<Vec<&Shape>>> = LazyLock::new(|| {
     shapes
 });
 
-impl Shape {
+impl CredentialFormat {
     /// The credential that begins at this byte.
     fn at(&self, text: &str, at: usize, is_meant: fn(&str) -> bool) -> Option<Credential> {
         let body = text.get(at..)?.strip_prefix(self.start)?;

@@ -7,7 +7,7 @@ use seaworthy_model::{Object, ObjectSet, PodSpec};
 use seaworthy_yaml::Node;
 
 /// The account a pod runs under.
-pub(super) struct Account<'t> {
+pub(super) struct PodAccount<'t> {
     /// Its name; `default` if the pod sets none.
     pub(super) name: Cow<'t, str>,
     /// The pod's reference to it.
@@ -15,9 +15,9 @@ pub(super) struct Account<'t> {
 }
 
 /// The account that the pod runs under.
-pub(super) fn of<'t>(pod: &PodSpec<'t>) -> Account<'t> {
+pub(super) fn of<'t>(pod: &PodSpec<'t>) -> PodAccount<'t> {
     let node = pod.account();
-    Account {
+    PodAccount {
         name: node.map_or(Cow::Borrowed("default"), Node::text),
         node,
     }
@@ -28,13 +28,13 @@ type Pods<'s, 't> = Vec<(Option<Cow<'t, str>>, &'s PodSpec<'t>)>;
 
 /// The ServiceAccounts of a set, by name. An unset namespace matches any.
 #[derive(Default)]
-pub(crate) struct Accounts<'s, 't> {
+pub(crate) struct AccountIndex<'s, 't> {
     bound: FxHashMap<Cow<'t, str>, Vec<Option<Cow<'t, str>>>>,
     declared: FxHashMap<Cow<'t, str>, Vec<&'s Object<'t>>>,
     pods: FxHashMap<Cow<'t, str>, Pods<'s, 't>>,
 }
 
-impl<'s, 't> Accounts<'s, 't> {
+impl<'s, 't> AccountIndex<'s, 't> {
     /// The accounts of a set.
     pub(crate) fn of(set: &'s ObjectSet<'t>) -> Self {
         let mut accounts = Self::default();

@@ -3,7 +3,7 @@
 use seaworthy_api::variables;
 use seaworthy_base::budget::Budget;
 use seaworthy_cel::{Bindings, Expression, Truth};
-use seaworthy_engine::{Diagnostic, SetContext};
+use seaworthy_engine::{SetContext, ViolationBuilder};
 use seaworthy_model::{Object, ObjectSet};
 use seaworthy_yaml::Node;
 use serde_json::json;
@@ -21,13 +21,14 @@ const MAX_CHOSEN: usize = 256;
 const STEPS: usize = 20_000;
 
 pub(crate) fn check(context: &SetContext) {
-    let all: Vec<_> = of_kind(context, "ValidatingAdmissionPolicyBinding").collect();
+    let all: Vec<_> = objects_of_kind(context, "ValidatingAdmissionPolicyBinding").collect();
     if all.is_empty() {
         return;
     }
     let admission_index = AdmissionIndex::of(context);
-    for (index, policy) in of_kind(context, "ValidatingAdmissionPolicy").take(MAX_POLICIES) {
-        let Some(policy) = Policy::read(index, policy) else {
+    for (index, policy) in objects_of_kind(context, "ValidatingAdmissionPolicy").take(MAX_POLICIES)
+    {
+        let Some(policy) = AdmissionPolicy::read(index, policy) else {
             continue;
         };
         let own = all.iter().filter(|(_, binding)| {
@@ -51,7 +52,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn of_kind<'s, 't>(
+fn objects_of_kind<'s, 't>(
     set: &'s ObjectSet<'t>,
     kind: &'static str,
 ) -> impl Iterator<Item = (usize, &'s Object<'t>)> {
@@ -69,13 +70,13 @@ fn denies(binding: Node) -> bool {
 }
 
 /// A policy with parsed expressions.
-struct Policy<'t> {
+struct AdmissionPolicy<'t> {
     index: usize,
     spec: Node<'t>,
     constraints: Node<'t>,
     conditions: Vec<Expression>,
     variables: Vec<(String, Expression)>,
-    validations: Vec<Validation<'t>>,
+    validations: Vec<PolicyValidation<'t>>,
     /// Whether evaluation errors admit the object.
     ignores_failures: bool,
 }
@@ -88,14 +89,14 @@ struct Binding<'s, 't> {
     namespace: Option<String>,
 }
 
-struct Validation<'t> {
+struct PolicyValidation<'t> {
     written: Node<'t>,
     expression: Expression,
     message: Option<String>,
     message_expression: Option<Expression>,
 }
 
-impl<'t> Policy<'t> {
+impl<'t> AdmissionPolicy<'t> {
     /// Returns `None` if an expression cannot be parsed.
     fn read(index: usize, policy: &Object<'t>) -> Option<Self> {
         let spec = policy.root.get("spec")?;
@@ -118,7 +119,7 @@ impl<'t> Policy<'t> {
             validations: items("validations")
                 .map(|validation| {
                     let message = text(validation, "/message");
-                    Some(Validation {
+                    Some(PolicyValidation {
                         written: validation.get("expression")?,
                         expression: parsed(validation, "expression")?,
                         message: Some(message.trim().to_owned()).filter(|text| !text.is_empty()),
@@ -148,7 +149,7 @@ impl<'t> Policy<'t> {
         at: usize,
         created: &AdmittedObject<'_, 't>,
         bound: &Binding<'_, 't>,
-    ) -> Option<Diagnostic<'c>> {
+    ) -> Option<ViolationBuilder<'c>> {
         let is_chosen = created.is_chosen_by(self.constraints)
             && bound
                 .resources
@@ -190,7 +191,7 @@ impl<'t> Policy<'t> {
         let request = request(created);
         let mut bindings = Bindings::new(&known.shapes);
         bind(&mut bindings, created, &request, params);
-        let budget = Budget::of_steps(STEPS);
+        let budget = Budget::with_steps(STEPS);
         for condition in &self.conditions {
             match condition.evaluate(&bindings, &budget) {
                 Truth::True => {}
@@ -205,15 +206,15 @@ impl<'t> Policy<'t> {
                 Truth::True | Truth::Unknown => return None,
                 Truth::Error(_) if self.ignores_failures => return None,
                 Truth::Error(why) => why,
-                Truth::False => validation.words(&bindings, &budget),
+                Truth::False => validation.describe(&bindings, &budget),
             };
             Some((validation.written, said))
         })
     }
 }
 
-impl Validation<'_> {
-    fn words(&self, bindings: &Bindings, budget: &Budget) -> String {
+impl PolicyValidation<'_> {
+    fn describe(&self, bindings: &Bindings, budget: &Budget) -> String {
         let expression = self.message_expression.as_ref();
         let evaluated = expression.and_then(|expression| expression.text(bindings, budget));
         let evaluated = evaluated.filter(|text| !text.trim().is_empty() && !text.contains('\n'));

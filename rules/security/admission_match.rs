@@ -142,7 +142,7 @@ pub(super) fn selects(selector: Option<Node>, metadata: Option<Node>) -> bool {
     let is_known = labels.is_none_or(|labels| {
         labels
             .entries()
-            .all(|label| !placeholder::is_unknown(&label.text()))
+            .all(|label| !placeholder::is_placeholder(&label.text()))
     });
     let label = |key: &str| labels.and_then(|labels| labels.get(key)).map(Node::text);
     is_known && Selector::new(Some(selector)).is_some_and(|selector| selector.matches(label))

@@ -6,7 +6,7 @@ use seaworthy_model::{Container, PodSpec, Workload};
 use seaworthy_yaml::Node;
 
 use super::security_context::{
-    Setting, {self},
+    ContextField, {self},
 };
 
 /// The prefix of the per-container annotation. The API server copies it to the field if that is unset (KEP-24).
@@ -42,16 +42,16 @@ pub(crate) fn check(context: &WorkloadContext) {
 fn is_profile(text: &str) -> bool {
     matches!(text, "" | "runtime/default")
         || text.starts_with("localhost/")
-        || placeholder::is_unknown(text)
+        || placeholder::is_placeholder(text)
 }
 
 /// Returns the annotations of containers that do not set the field.
-fn annotations<'t>(workload: Workload<'_, 't>) -> Vec<Setting<'t>> {
+fn annotations<'t>(workload: Workload<'_, 't>) -> Vec<ContextField<'t>> {
     let containers = security_context::unprivileged(workload.pod);
     let settings = containers.filter_map(|container| {
         let node = annotation(workload.pod, container)?;
         let field = container.node.at("/securityContext/appArmorProfile");
-        field.is_none().then(|| Setting {
+        field.is_none().then(|| ContextField {
             node,
             container: Some(container),
             counts_for: vec![container],

@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashSet;
 use seaworthy_engine::{Anchor, WorkloadContext};
-use seaworthy_model::{Container, PodSpec, Role, Workload};
+use seaworthy_model::{Container, ContainerKind, PodSpec, Workload};
 use seaworthy_yaml::Node;
 
 use super::security_context;
@@ -21,7 +21,9 @@ pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
     let volumes = claimed(context.workload);
     let mounting = pod
         .containers()
-        .filter(|container| container.role != Role::Ephemeral && is_not_root(pod, *container))
+        .filter(|container| {
+            container.kind != ContainerKind::Ephemeral && is_not_root(pod, *container)
+        })
         .find_map(|container| Some((container, writable_mount(container, &volumes)?)));
     let (container, name) = mounting?;
     let message = format!(
@@ -77,6 +79,6 @@ fn is_not_root(pod: &PodSpec, container: Container) -> bool {
 /// Whether a root init container can change the owner.
 fn changes_owner(pod: &PodSpec, container: Container) -> bool {
     let user = security_context::effective(pod, container, "/runAsUser").and_then(Node::as_i64);
-    container.role == Role::Init
+    container.kind == ContainerKind::Init
         && (user == Some(0) || user.is_none() && !is_not_root(pod, container))
 }

@@ -1,11 +1,11 @@
 //! Containers that explicitly run as user 0.
 
-use seaworthy_engine::{Diagnostic, WorkloadContext};
-use seaworthy_model::{Container, PodSpec, Role};
+use seaworthy_engine::{ViolationBuilder, WorkloadContext};
+use seaworthy_model::{Container, ContainerKind, PodSpec};
 use seaworthy_yaml::Node;
 
 use super::security_context::{
-    Setting, {self},
+    ContextField, {self},
 };
 
 pub(crate) fn check(context: &WorkloadContext) {
@@ -28,7 +28,7 @@ pub(crate) fn check(context: &WorkloadContext) {
 fn evaluate<'t>(
     context: &WorkloadContext<'_, 't>,
     pod: &PodSpec<'t>,
-    mut setting: Setting<'t>,
+    mut setting: ContextField<'t>,
 ) -> Option<()> {
     if contradiction(context, pod, &setting).is_some() {
         return Some(());
@@ -37,11 +37,11 @@ fn evaluate<'t>(
         .counts_for
         .retain(|container| !changes_owner(*container));
     let first = setting.counts_for.first()?;
-    let is_init = first.role == Role::Init
+    let is_init = first.kind == ContainerKind::Init
         && setting
             .counts_for
             .iter()
-            .all(|container| container.role == Role::Init);
+            .all(|container| container.kind == ContainerKind::Init);
     let case = security_context::milder_case(context).or(is_init.then_some("init"));
     let owner_text = runs(context, &setting);
     let how = match case {
@@ -57,8 +57,8 @@ fn evaluate<'t>(
 fn contradiction<'c, 't>(
     context: &'c WorkloadContext<'_, 't>,
     pod: &PodSpec<'t>,
-    setting: &Setting<'t>,
-) -> Option<Diagnostic<'c>> {
+    setting: &ContextField<'t>,
+) -> Option<ViolationBuilder<'c>> {
     let forbids = |container: &Container<'t>| {
         let node = security_context::effective(pod, *container, "/runAsNonRoot")?;
         (node.as_bool() == Some(true)).then_some(node)
@@ -73,7 +73,7 @@ fn contradiction<'c, 't>(
     Some(violation)
 }
 
-fn runs(context: &WorkloadContext, setting: &Setting) -> String {
+fn runs(context: &WorkloadContext, setting: &ContextField) -> String {
     let owner_text = setting.owner_name(context);
     match setting.container {
         Some(_) => format!("{owner_text} runs"),
@@ -91,7 +91,7 @@ fn changes_owner(container: Container) -> bool {
         .node
         .each_of(["command", "args"])
         .flat_map(Node::items);
-    container.role == Role::Init
+    container.kind == ContainerKind::Init
         && words
             .map(Node::text)
             .any(|text| SETUP_COMMANDS.iter().any(|command| text.contains(command)))

@@ -4,7 +4,7 @@ use seaworthy_engine::WorkloadContext;
 use seaworthy_model::Workload;
 
 use super::security_context::{
-    Setting, {self},
+    ContextField, {self},
 };
 
 /// The first minor version with the field (KEP-135). Older versions use only annotations.
@@ -29,11 +29,11 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
 }
 
-fn annotations<'t>(workload: Workload<'_, 't>) -> Vec<Setting<'t>> {
+fn annotations<'t>(workload: Workload<'_, 't>) -> Vec<ContextField<'t>> {
     let annotations = workload.pod.seccomp_annotations().into_iter();
     let annotations = annotations
         .filter(|(container, _)| container.is_none_or(security_context::is_unprivileged));
-    let settings = annotations.map(|(container, node)| Setting {
+    let settings = annotations.map(|(container, node)| ContextField {
         node,
         container,
         counts_for: container.into_iter().collect(),

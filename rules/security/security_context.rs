@@ -1,11 +1,11 @@
 //! Reads security contexts, including the fields that containers inherit from their pod.
 
-use seaworthy_engine::{Diagnostic, WorkloadContext};
+use seaworthy_engine::{ViolationBuilder, WorkloadContext};
 use seaworthy_model::{Container, PodSpec};
 use seaworthy_yaml::Node;
 
 /// One occurrence of a security context field, which can apply to several containers.
-pub(super) struct Setting<'t> {
+pub(super) struct ContextField<'t> {
     /// The field.
     pub(super) node: Node<'t>,
     /// The container that sets it; `None` for a pod-level field.
@@ -17,12 +17,12 @@ pub(super) struct Setting<'t> {
 /// Returns each effective occurrence of the field at `pointer`.
 ///
 /// Skips privileged containers, which have no restrictions to disable.
-pub(super) fn settings<'t>(pod: &PodSpec<'t>, pointer: &str) -> Vec<Setting<'t>> {
+pub(super) fn settings<'t>(pod: &PodSpec<'t>, pointer: &str) -> Vec<ContextField<'t>> {
     let mut found = Vec::new();
     let mut inheriting = Vec::new();
     for container in unprivileged(pod) {
         match own(container, pointer) {
-            Some(node) => found.push(Setting {
+            Some(node) => found.push(ContextField {
                 node,
                 container: Some(container),
                 counts_for: vec![container],
@@ -32,7 +32,7 @@ pub(super) fn settings<'t>(pod: &PodSpec<'t>, pointer: &str) -> Vec<Setting<'t>>
     }
     let of_pod = context(pod.spec).and_then(|context| context.at(pointer));
     if let Some(node) = of_pod.filter(|_| !inheriting.is_empty()) {
-        found.push(Setting {
+        found.push(ContextField {
             node,
             container: None,
             counts_for: inheriting,
@@ -80,7 +80,7 @@ pub(super) fn milder_case(context: &WorkloadContext) -> Option<&'static str> {
     }
 }
 
-impl<'t> Setting<'t> {
+impl<'t> ContextField<'t> {
     /// Names the field's owner: ``container `app` `` or ``Deployment `web` ``.
     pub(super) fn owner_name(&self, context: &WorkloadContext) -> String {
         match self.container {
@@ -95,7 +95,7 @@ impl<'t> Setting<'t> {
         context: &'c WorkloadContext<'_, 't>,
         case: Option<&str>,
         message: String,
-    ) -> Diagnostic<'c> {
+    ) -> ViolationBuilder<'c> {
         context
             .report(self.node, message)
             .case(case)

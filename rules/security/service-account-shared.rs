@@ -8,15 +8,15 @@ use seaworthy_model::Workload;
 use seaworthy_yaml::Node;
 
 use super::account::{
-    Accounts, {self},
+    AccountIndex, {self},
 };
 
 /// Namespace and name of an account.
-type Name<'t> = (Option<Cow<'t, str>>, Cow<'t, str>);
+type AccountKey<'t> = (Option<Cow<'t, str>>, Cow<'t, str>);
 
 pub(crate) fn check(context: &SetContext) {
-    let accounts = Accounts::of(context);
-    let mut first: FxHashMap<Name<'_>, (Workload<'_, '_>, Node<'_>)> = FxHashMap::default();
+    let accounts = AccountIndex::of(context);
+    let mut first: FxHashMap<AccountKey<'_>, (Workload<'_, '_>, Node<'_>)> = FxHashMap::default();
     for context in context.each_pod() {
         let account = account::of(context.pod);
         let Some(node) = account.node.filter(|_| account.name != "default") else {

@@ -5,11 +5,11 @@ use seaworthy_model::Workload;
 use seaworthy_yaml::Node;
 
 use super::account::{
-    Accounts, {self},
+    AccountIndex, {self},
 };
 
 pub(crate) fn check(context: &SetContext) {
-    let accounts = Accounts::of(context);
+    let accounts = AccountIndex::of(context);
     for context in context.each_pod() {
         pod(&context, context.workload, &accounts);
     }
@@ -21,7 +21,7 @@ pub(crate) fn check(context: &SetContext) {
 fn pod<'t>(
     context: &ObjectContext<'_, 't>,
     workload: Workload<'_, 't>,
-    accounts: &Accounts<'_, 't>,
+    accounts: &AccountIndex<'_, 't>,
 ) {
     let spec = workload.pod.spec;
     let account = account::of(workload.pod);
@@ -54,7 +54,7 @@ fn mounts_a_token(workload: Workload) -> bool {
     sources.any(|source| source.get("serviceAccountToken").is_some())
 }
 
-fn declared(context: &ObjectContext, accounts: &Accounts) -> Option<()> {
+fn declared(context: &ObjectContext, accounts: &AccountIndex) -> Option<()> {
     let object = Some(context.object).filter(|object| object.is("", "ServiceAccount"))?;
     // A custom account is meant to be used, but pods get `default` implicitly.
     let is_meant = object.name != "default" && !account::enables_token(object.root);

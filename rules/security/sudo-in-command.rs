@@ -15,7 +15,8 @@ pub(crate) fn check(context: &ContainerContext) {
 
 /// Returns the words of the container's command, hooks and probes.
 fn commands(container: Node<'_>) -> Vec<Vec<Node<'_>>> {
-    let main = ["command", "args"].map(|list| container.get(list).map(words).unwrap_or_default());
+    let main =
+        ["command", "args"].map(|list| container.get(list).map(command_words).unwrap_or_default());
     let places = [
         "/lifecycle/postStart",
         "/lifecycle/preStop",
@@ -27,11 +28,11 @@ fn commands(container: Node<'_>) -> Vec<Vec<Node<'_>>> {
         .into_iter()
         .filter_map(|place| container.at(place)?.at("/exec/command"));
     std::iter::once(main.concat())
-        .chain(hooks.map(words))
+        .chain(hooks.map(command_words))
         .collect()
 }
 
-fn words(command: Node<'_>) -> Vec<Node<'_>> {
+fn command_words(command: Node<'_>) -> Vec<Node<'_>> {
     command.items().collect()
 }
 

@@ -5,7 +5,7 @@ use seaworthy_engine::WorkloadContext;
 use seaworthy_model::VolumeTrait;
 
 use super::database::{
-    Server, {self},
+    DatabaseServer, {self},
 };
 use super::one_node::is_of;
 
@@ -18,7 +18,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
 }
 
-fn check_server(context: &WorkloadContext, server: &Server) -> Option<()> {
+fn check_server(context: &WorkloadContext, server: &DatabaseServer) -> Option<()> {
     let [directory] = server.directories.as_slice() else {
         return None;
     };
@@ -41,7 +41,7 @@ fn check_server(context: &WorkloadContext, server: &Server) -> Option<()> {
 }
 
 /// MySQL ignores the directory since version 8, and Bitnami's images use a subdirectory.
-fn needs_empty_directory(server: &Server) -> bool {
+fn needs_empty_directory(server: &DatabaseServer) -> bool {
     let image = server.image.text();
     let major = ImageReference::parse(&image).and_then(|image| database::major(image.tag?));
     server.database.image_volume

@@ -95,11 +95,11 @@ fn remote<'s, 't>(
         Some(edge) => edge.from.node,
         None => claim.spec.get("storageClassName")?,
     };
-    of_volume(context, claim, mark).or_else(|| of_class(context, claim, mark))
+    remote_volume(context, claim, mark).or_else(|| remote_class(context, claim, mark))
 }
 
 /// Checks a claim that is bound to a PersistentVolume in the set.
-fn of_volume<'t>(
+fn remote_volume<'t>(
     context: &WorkloadContext<'_, 't>,
     claim: Claim<'t>,
     mark: Node<'t>,
@@ -120,7 +120,7 @@ fn of_volume<'t>(
     })
 }
 
-fn of_class<'t>(
+fn remote_class<'t>(
     context: &WorkloadContext<'_, 't>,
     claim: Claim<'t>,
     mark: Node<'t>,

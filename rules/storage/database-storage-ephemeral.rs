@@ -3,7 +3,7 @@
 use seaworthy_engine::{Anchor, WorkloadContext};
 
 use super::database::{
-    Server, VolumeLifetime, {self},
+    DatabaseServer, VolumeLifetime, {self},
 };
 
 pub(crate) fn check(context: &WorkloadContext) {
@@ -15,7 +15,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
 }
 
-fn violation(context: &WorkloadContext, server: &Server) -> Option<()> {
+fn violation(context: &WorkloadContext, server: &DatabaseServer) -> Option<()> {
     let directory = server.directories.first()?;
     let mounts: Vec<_> = server
         .directories

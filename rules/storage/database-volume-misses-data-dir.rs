@@ -1,10 +1,10 @@
 //! Databases whose persistent volume does not cover their data.
 
 use seaworthy_base::value::path;
-use seaworthy_engine::{Diagnostic, WorkloadContext};
+use seaworthy_engine::{ViolationBuilder, WorkloadContext};
 
 use super::database::{
-    Mount, Server, {self},
+    DatabaseMount, DatabaseServer, {self},
 };
 
 pub(crate) fn check(context: &WorkloadContext) {
@@ -20,9 +20,9 @@ pub(crate) fn check(context: &WorkloadContext) {
 /// Reports a data directory without a mount.
 fn report_unmounted<'c>(
     context: &'c WorkloadContext,
-    server: &Server,
+    server: &DatabaseServer,
     directory: &str,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     // In the image of Neo4j, this is a link to `/data`.
     let is_linked = server
         .persistent()
@@ -42,9 +42,9 @@ fn report_unmounted<'c>(
 /// Reports an image volume that hides the mount above it.
 fn hidden<'c>(
     context: &'c WorkloadContext,
-    server: &Server,
+    server: &DatabaseServer,
     directory: &str,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let mount = server.mount_of(directory)?;
     let own = own_volume(server, directory)?;
     let is_above = mount.path != own && path::is_at_or_below(&own, &mount.path);
@@ -61,7 +61,7 @@ fn hidden<'c>(
 }
 
 /// Returns the directory that the image declares as a volume, if known.
-fn own_volume(server: &Server, directory: &str) -> Option<String> {
+fn own_volume(server: &DatabaseServer, directory: &str) -> Option<String> {
     if !server.database.image_volume || server.is_configured {
         return None;
     }
@@ -74,11 +74,11 @@ fn own_volume(server: &Server, directory: &str) -> Option<String> {
 
 fn violation<'c>(
     context: &'c WorkloadContext,
-    server: &Server,
-    mount: &Mount,
+    server: &DatabaseServer,
+    mount: &DatabaseMount,
     case: &str,
     message: String,
-) -> Diagnostic<'c> {
+) -> ViolationBuilder<'c> {
     context
         .report(mount.node, message)
         .case(case)

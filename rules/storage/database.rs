@@ -7,10 +7,10 @@ use seaworthy_engine::ObjectContext;
 use seaworthy_model::{Container, Workload};
 use seaworthy_yaml::Node;
 
-use super::database_table::{DATABASES, Database, Directory};
+use super::database_table::{DATABASES, DataDirectory, Database};
 
 /// A container that runs a database from its official image.
-pub(super) struct Server<'t> {
+pub(super) struct DatabaseServer<'t> {
     pub(super) database: &'static Database,
     pub(super) container: Container<'t>,
     /// The `image` field.
@@ -21,12 +21,12 @@ pub(super) struct Server<'t> {
     pub(super) is_configured: bool,
     /// Whether it reads a configuration file, which might set another directory.
     pub(super) has_settings: bool,
-    mounts: Vec<Mount<'t>>,
+    mounts: Vec<DatabaseMount<'t>>,
 }
 
 /// A volume mount.
 #[derive(Clone)]
-pub(super) struct Mount<'t> {
+pub(super) struct DatabaseMount<'t> {
     /// The `mountPath` field.
     pub(super) node: Node<'t>,
     /// The path, cleaned.
@@ -62,7 +62,7 @@ const REGISTRIES: &[&str] = &[
 ];
 
 /// Returns the pod's databases. Skips run-once pods and those named as tests or caches.
-pub(super) fn servers<'t>(context: &ObjectContext<'_, 't>) -> Vec<Server<'t>> {
+pub(super) fn servers<'t>(context: &ObjectContext<'_, 't>) -> Vec<DatabaseServer<'t>> {
     let Some(workload) = context.as_workload() else {
         return Vec::new();
     };
@@ -72,7 +72,7 @@ pub(super) fn servers<'t>(context: &ObjectContext<'_, 't>) -> Vec<Server<'t>> {
     let servers = workload
         .pod
         .regular_containers()
-        .filter_map(|container| Server::of(context, container));
+        .filter_map(|container| DatabaseServer::of(context, container));
     servers.filter(|_| !has_disposable_name(workload)).collect()
 }
 
@@ -86,19 +86,23 @@ pub(super) fn is_cache(workload: Workload) -> bool {
     let is_it = |container: Container| {
         let text = container.node.text_at("image")?;
         let database = database(&ImageReference::parse(&text)?)?;
-        Some(is_without_data(database, container, &words(container)))
+        Some(is_without_data(
+            database,
+            container,
+            &command_words(container),
+        ))
     };
     let mut containers = workload.pod.containers().filter_map(is_it);
     has_disposable_name(workload) || containers.any(|is_cache| is_cache)
 }
 
-impl<'t> Server<'t> {
+impl<'t> DatabaseServer<'t> {
     fn of(context: &ObjectContext<'_, 't>, container: Container<'t>) -> Option<Self> {
         let image = container.image?;
         let text = image.text();
         let reference = ImageReference::parse(&text)?;
         let database = database(&reference)?;
-        let words = words(container);
+        let words = command_words(container);
         if !is_server(database, container, &words) || is_without_data(database, container, &words) {
             return None;
         }
@@ -115,13 +119,13 @@ impl<'t> Server<'t> {
             image,
             directories,
             is_configured,
-            has_settings: names_settings(&words) || mounts.iter().any(Mount::is_settings),
+            has_settings: names_settings(&words) || mounts.iter().any(DatabaseMount::is_settings),
             mounts,
         })
     }
 
     /// Returns the closest mount at or above a directory.
-    pub(super) fn mount_of(&self, directory: &str) -> Option<&Mount<'t>> {
+    pub(super) fn mount_of(&self, directory: &str) -> Option<&DatabaseMount<'t>> {
         let above = self
             .mounts
             .iter()
@@ -130,7 +134,7 @@ impl<'t> Server<'t> {
     }
 
     /// The mounts whose data outlives the pod.
-    pub(super) fn persistent(&self) -> impl Iterator<Item = &Mount<'t>> {
+    pub(super) fn persistent(&self) -> impl Iterator<Item = &DatabaseMount<'t>> {
         self.mounts
             .iter()
             .filter(|mount| matches!(mount.life, VolumeLifetime::Longer))
@@ -150,7 +154,7 @@ fn names_settings(words: &[Cow<'_, str>]) -> bool {
     words.any(|word| SETTINGS.iter().any(|flag| word.contains(flag)))
 }
 
-impl Mount<'_> {
+impl DatabaseMount<'_> {
     /// Whether the path holds configuration: `/etc/mysql/conf.d`, `/etc/my.cnf`, `/etc/mongod.conf`.
     fn is_settings(&self) -> bool {
         let mut places = ["/etc/my", "/etc/mariadb", "/etc/mongo"].iter();
@@ -171,7 +175,7 @@ fn database(image: &ImageReference) -> Option<&'static Database> {
 }
 
 /// The words of `command` and `args`.
-fn words(container: Container<'_>) -> Vec<Cow<'_, str>> {
+fn command_words(container: Container<'_>) -> Vec<Cow<'_, str>> {
     let lists = ["command", "args"].into_iter();
     let lists = lists.filter_map(|list| container.node.get(list));
     lists.flat_map(Node::items).map(Node::text).collect()
@@ -246,7 +250,7 @@ fn configured_directory<'t>(
         }
     }
     match found {
-        Some(value) if !value.starts_with('/') || placeholder::is_unknown(&value) => None,
+        Some(value) if !value.starts_with('/') || placeholder::is_placeholder(&value) => None,
         found => Some(found),
     }
 }
@@ -255,24 +259,24 @@ fn configured_directory<'t>(
 fn defaults(database: &Database, tag: Option<&str>) -> Vec<String> {
     let major = tag.and_then(major);
     match (&database.directory, major) {
-        (Directory::At(directory), _) => vec![(*directory).to_owned()],
-        (Directory::Since(last, before, after), Some(major)) => {
+        (DataDirectory::At(directory), _) => vec![(*directory).to_owned()],
+        (DataDirectory::Since(last, before, after), Some(major)) => {
             let directory = if major <= *last { before } else { after };
             vec![directory.replace("{}", &major.to_string())]
         }
         // One newer version represents them all, because they share a parent directory.
-        (Directory::Since(last, before, after), None) => vec![
+        (DataDirectory::Since(last, before, after), None) => vec![
             (*before).to_owned(),
             after.replace("{}", &(last + 1).to_string()),
         ],
-        (Directory::By(directories), Some(major)) => {
+        (DataDirectory::By(directories), Some(major)) => {
             let directory = directories.iter().find(|(version, _)| *version == major);
             directory
                 .map(|(_, path)| (*path).to_owned())
                 .into_iter()
                 .collect()
         }
-        (Directory::By(_), None) | (Directory::Configured, _) => Vec::new(),
+        (DataDirectory::By(_), None) | (DataDirectory::Configured, _) => Vec::new(),
     }
 }
 
@@ -286,13 +290,13 @@ pub(super) fn major(tag: &str) -> Option<u32> {
     number[..digits.unwrap_or(number.len())].parse().ok()
 }
 
-fn mounts<'t>(context: &ObjectContext<'_, 't>, container: Container<'t>) -> Vec<Mount<'t>> {
+fn mounts<'t>(context: &ObjectContext<'_, 't>, container: Container<'t>) -> Vec<DatabaseMount<'t>> {
     let mounts = container.node.items_at("volumeMounts");
     mounts
         .filter_map(|mount| {
             let volume = mount.get("name")?.text();
             let node = mount.get("mountPath")?;
-            Some(Mount {
+            Some(DatabaseMount {
                 node,
                 path: path::clean(&node.text()),
                 life: volume_lifetime(context, &volume),

@@ -1,6 +1,6 @@
 //! Facts about official database images.
 
-use Directory::{At, By, Configured, Since};
+use DataDirectory::{At, By, Configured, Since};
 
 /// A database and the location of its data.
 pub(super) struct Database {
@@ -9,7 +9,7 @@ pub(super) struct Database {
     /// Its official and vendor image repositories, without Docker Hub's `library/`.
     pub(super) repositories: &'static [&'static str],
     /// Its default data directory.
-    pub(super) directory: Directory,
+    pub(super) directory: DataDirectory,
     /// Variables that override the directory.
     pub(super) variables: &'static [&'static str],
     /// Flags that override the directory.
@@ -23,7 +23,7 @@ pub(super) struct Database {
 }
 
 /// A default data directory.
-pub(super) enum Directory {
+pub(super) enum DataDirectory {
     /// A fixed path.
     At(&'static str),
     /// The first path up to this major version, then the second, with `{}` replaced by the major version.

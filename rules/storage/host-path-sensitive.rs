@@ -3,7 +3,7 @@
 use seaworthy_engine::WorkloadContext;
 
 use super::host_path::{
-    HostPath, Owner, {self},
+    HostPath, PodPurpose, {self},
 };
 
 /// Directories that give control of the node or reveal other pods' secrets.
@@ -103,14 +103,14 @@ fn is_in_home(path: &str) -> bool {
     inside.is_some_and(|rest| !rest.starts_with('.'))
 }
 
-fn case_of(volume: &HostPath, owner: Owner) -> Option<&'static str> {
+fn case_of(volume: &HostPath, owner: PodPurpose) -> Option<&'static str> {
     match owner {
         _ if volume.mounts.is_empty() => Some("unmounted"),
-        Owner::DaemonSet => Some("daemon-set"),
+        PodPurpose::DaemonSet => Some("daemon-set"),
         _ if is_device(&volume.path) => Some("device"),
         _ if holds_credentials(&volume.path) => Some("cloud-credentials"),
         _ if !volume.is_writable() => Some("read-only"),
-        Owner::StorageDriver => Some("storage-driver"),
+        PodPurpose::StorageDriver => Some("storage-driver"),
         _ => None,
     }
 }

@@ -3,7 +3,7 @@
 use seaworthy_engine::WorkloadContext;
 
 use super::host_path::{
-    HostPath, Owner, {self},
+    HostPath, PodPurpose, {self},
 };
 
 /// System directories that hold no application data.
@@ -40,10 +40,10 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
 }
 
-fn case_of(volume: &HostPath, owner: Owner) -> Option<&'static str> {
+fn case_of(volume: &HostPath, owner: PodPurpose) -> Option<&'static str> {
     let is_system_path = volume.path == "/" || volume.is_below_any(SYSTEM_PATHS.iter().copied());
     let writes_logs = volume.is_writable() && volume.is_below_any(["/var/log"]);
-    if is_system_path && !(writes_logs && owner == Owner::Other) {
+    if is_system_path && !(writes_logs && owner == PodPurpose::Other) {
         return Some(if volume.is_writable() {
             "writable"
         } else {
@@ -52,13 +52,13 @@ fn case_of(volume: &HostPath, owner: Owner) -> Option<&'static str> {
     }
     match (owner, volume.is_writable()) {
         _ if volume.mounts.is_empty() => Some("any"),
-        (Owner::DaemonSet, _) => Some("daemon-set"),
-        (Owner::StorageDriver, _) => Some("storage-driver"),
-        (Owner::Job, true) => Some("job"),
-        (Owner::Job, false) => Some("any"),
-        (Owner::Pinned, _) => Some("pinned"),
-        (Owner::Other, false) => Some("read-only"),
-        (Owner::Other, true) => None,
+        (PodPurpose::DaemonSet, _) => Some("daemon-set"),
+        (PodPurpose::StorageDriver, _) => Some("storage-driver"),
+        (PodPurpose::Job, true) => Some("job"),
+        (PodPurpose::Job, false) => Some("any"),
+        (PodPurpose::Pinned, _) => Some("pinned"),
+        (PodPurpose::Other, false) => Some("read-only"),
+        (PodPurpose::Other, true) => None,
     }
 }
 

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use rustc_hash::FxHashMap;
 use seaworthy_base::finding::Label;
 use seaworthy_base::value::{path, placeholder};
-use seaworthy_engine::{Diagnostic, WorkloadContext};
+use seaworthy_engine::{ViolationBuilder, WorkloadContext};
 use seaworthy_model::defaults;
 use seaworthy_yaml::Node;
 
@@ -18,11 +18,11 @@ pub(crate) struct HostPath<'t> {
     /// The volume's name.
     pub(crate) volume: Cow<'t, str>,
     /// The `volumeMounts` of the pod that mount it.
-    pub(crate) mounts: Vec<Mount<'t>>,
+    pub(crate) mounts: Vec<HostPathMount<'t>>,
 }
 
 /// One mount of a volume.
-pub(crate) struct Mount<'t> {
+pub(crate) struct HostPathMount<'t> {
     /// The entry of `volumeMounts`.
     pub(super) node: Node<'t>,
     /// The container's name.
@@ -33,7 +33,7 @@ pub(crate) struct Mount<'t> {
 
 /// The purpose of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Owner {
+pub(super) enum PodPurpose {
     /// One on every node.
     DaemonSet,
     /// Runs to completion.
@@ -52,7 +52,7 @@ pub(crate) fn of<'t>(context: &WorkloadContext<'_, 't>) -> Vec<HostPath<'t>> {
         let node = volume.get("hostPath")?.get("path")?;
         let text = node
             .as_str()
-            .filter(|text| !placeholder::is_unknown(text))?;
+            .filter(|text| !placeholder::is_placeholder(text))?;
         // Windows drive and pipe paths are not supported.
         let text = Some(text).filter(|text| text.starts_with('/'))?;
         Some(HostPath {
@@ -73,14 +73,16 @@ pub(crate) fn of<'t>(context: &WorkloadContext<'_, 't>) -> Vec<HostPath<'t>> {
 }
 
 /// Every mount of the pod, by the name of its volume.
-fn mounts<'t>(context: &WorkloadContext<'_, 't>) -> FxHashMap<Cow<'t, str>, Vec<Mount<'t>>> {
+fn mounts<'t>(
+    context: &WorkloadContext<'_, 't>,
+) -> FxHashMap<Cow<'t, str>, Vec<HostPathMount<'t>>> {
     let mut found: FxHashMap<_, Vec<_>> = FxHashMap::default();
     for container in context.pod.containers() {
         for node in container.node.items_at("volumeMounts") {
             let Some(name) = node.text_at("name") else {
                 continue;
             };
-            found.entry(name).or_default().push(Mount {
+            found.entry(name).or_default().push(HostPathMount {
                 node,
                 container: container.name(),
                 is_writable: node.bool_at("readOnly") != Some(true),
@@ -117,7 +119,7 @@ impl<'t> HostPath<'t> {
         context: &'c WorkloadContext<'_, 't>,
         case: Option<&str>,
         message: String,
-    ) -> Diagnostic<'c> {
+    ) -> ViolationBuilder<'c> {
         let first = self
             .mounts
             .iter()
@@ -129,7 +131,7 @@ impl<'t> HostPath<'t> {
             .labels(first.map(|mount| self.label(context, mount)))
     }
 
-    fn label(&self, context: &WorkloadContext<'_, 't>, mount: &Mount<'t>) -> Label {
+    fn label(&self, context: &WorkloadContext<'_, 't>, mount: &HostPathMount<'t>) -> Label {
         let place = mount.node.get("mountPath").unwrap_or(mount.node);
         let how = if mount.is_writable {
             "can write here"
@@ -141,14 +143,14 @@ impl<'t> HostPath<'t> {
 }
 
 /// Returns the pod's purpose.
-pub(super) fn owner(context: &WorkloadContext) -> Owner {
+pub(super) fn owner(context: &WorkloadContext) -> PodPurpose {
     let workload = context.workload;
     match &*workload.object.kind {
-        "DaemonSet" => Owner::DaemonSet,
-        "Job" | "CronJob" | "Workflow" | "CronWorkflow" | "ScaledJob" => Owner::Job,
-        _ if workload.pod.is_storage_driver() => Owner::StorageDriver,
-        _ if is_pinned(workload.object.root, workload.pod.spec) => Owner::Pinned,
-        _ => Owner::Other,
+        "DaemonSet" => PodPurpose::DaemonSet,
+        "Job" | "CronJob" | "Workflow" | "CronWorkflow" | "ScaledJob" => PodPurpose::Job,
+        _ if workload.pod.is_storage_driver() => PodPurpose::StorageDriver,
+        _ if is_pinned(workload.object.root, workload.pod.spec) => PodPurpose::Pinned,
+        _ => PodPurpose::Other,
     }
 }
 

@@ -13,7 +13,8 @@ pub(crate) fn check(context: &ContainerContext) {
     let mut first: FxHashMap<String, Node<'_>> = FxHashMap::default();
     for node in paths {
         let text = node.text();
-        if text.is_empty() || text.contains(['$', '\\', ':']) || placeholder::is_unknown(&text) {
+        if text.is_empty() || text.contains(['$', '\\', ':']) || placeholder::is_placeholder(&text)
+        {
             continue;
         }
         let cleaned = path::clean(&text);

@@ -1,7 +1,9 @@
 //! Shared checks for single-node claims.
 
 use seaworthy_model::graph::{Claim, ClaimUse, Graph, StorageClass};
-use seaworthy_model::{ObjectSet, Release, VolumeTrait, Workload, WorkloadRole, makes, source_of};
+use seaworthy_model::{
+    ChartRelease, ObjectSet, VolumeTrait, Workload, WorkloadRole, provisioner_has, source_of,
+};
 use seaworthy_yaml::Node;
 
 /// Returns the access modes if they allow only one node or pod.
@@ -81,7 +83,7 @@ fn has_volume(set: &ObjectSet, claim: Claim, wanted: VolumeTrait) -> bool {
 /// Whether a class's volumes have the trait.
 pub(super) fn is_of(class: &StorageClass, volumes: VolumeTrait) -> bool {
     let provisioner = class.provisioner.as_deref();
-    provisioner.is_some_and(|provisioner| makes(provisioner, volumes))
+    provisioner.is_some_and(|provisioner| provisioner_has(provisioner, volumes))
 }
 
 /// Whether the workload keeps a database's data.
@@ -118,7 +120,7 @@ fn is_of_local_path_chart(set: &ObjectSet, used: &ClaimUse) -> bool {
     .into_iter();
     let releases = kinds
         .flat_map(|kind| set.graph().of_kind(kind, None).take(MAX_RELEASES))
-        .filter_map(|(_, object)| Release::of(object));
+        .filter_map(|(_, object)| ChartRelease::of(object));
     let mut classes = releases
         .filter(|release| release.chart == "local-path-provisioner")
         .filter_map(|release| release.values?.get("storageClass"));

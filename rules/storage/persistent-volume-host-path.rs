@@ -49,7 +49,7 @@ fn local(context: &ObjectContext, volume: Node, affinity: Option<Node>) -> Optio
 fn known_path(volume: Node<'_>) -> Option<Node<'_>> {
     volume
         .get("path")
-        .filter(|path| !placeholder::is_unknown(&path.text()))
+        .filter(|path| !placeholder::is_placeholder(&path.text()))
 }
 
 /// Whether the terms select a node name or hostname, or contain a placeholder.
@@ -63,7 +63,7 @@ fn names_a_node(terms: Node) -> bool {
     });
     keys.any(|requirement| {
         let key = requirement.text_or_empty("key");
-        placeholder::is_unknown(&key)
+        placeholder::is_placeholder(&key)
             || key.contains("hostname")
             || key == "metadata.name"
             || key.contains("node-name")

@@ -4,7 +4,7 @@ use seaworthy_base::value::path;
 use seaworthy_engine::WorkloadContext;
 
 use super::host_path::{
-    Owner, {self},
+    PodPurpose, {self},
 };
 
 /// The file names of runtime sockets.
@@ -37,16 +37,16 @@ pub(crate) fn check(context: &WorkloadContext) {
         };
         let case = match (host_path::owner(context), reach) {
             _ if volume.mounts.is_empty() => Some("unmounted"),
-            (Owner::DaemonSet, Reach::Directory) => Some("daemon-set-directory"),
-            (Owner::DaemonSet, Reach::Socket) => Some("daemon-set"),
+            (PodPurpose::DaemonSet, SocketExposure::Directory) => Some("daemon-set-directory"),
+            (PodPurpose::DaemonSet, SocketExposure::Socket) => Some("daemon-set"),
             _ => None,
         };
         let (name, path) = (&volume.volume, volume.node.text());
         let message = match reach {
-            Reach::Socket => {
+            SocketExposure::Socket => {
                 format!("volume `{name}` exposes the container runtime socket `{path}`")
             }
-            Reach::Directory => {
+            SocketExposure::Directory => {
                 format!("volume `{name}` exposes the container runtime socket in `{path}`")
             }
         };
@@ -63,7 +63,10 @@ fn nameless(context: &WorkloadContext) {
                 continue;
             };
             let path = place.text();
-            let is_socket = matches!(reach(&path, std::iter::empty()), Some(Reach::Socket));
+            let is_socket = matches!(
+                reach(&path, std::iter::empty()),
+                Some(SocketExposure::Socket)
+            );
             if is_socket {
                 let name = container.name();
                 let message =
@@ -76,7 +79,7 @@ fn nameless(context: &WorkloadContext) {
 
 /// The way in which a volume exposes the socket.
 #[derive(Clone, Copy)]
-pub(crate) enum Reach {
+pub(crate) enum SocketExposure {
     /// It is the socket.
     Socket,
     /// It is a parent directory.
@@ -84,15 +87,18 @@ pub(crate) enum Reach {
 }
 
 /// Returns how a path exposes the socket, if it does.
-pub(crate) fn reach<'a>(path: &str, mut others: impl Iterator<Item = &'a str>) -> Option<Reach> {
+pub(crate) fn reach<'a>(
+    path: &str,
+    mut others: impl Iterator<Item = &'a str>,
+) -> Option<SocketExposure> {
     let name = path.rsplit('/').next().unwrap_or_default();
     if NAMES.contains(&name) || others.any(|other| other == path) {
-        return Some(Reach::Socket);
+        return Some(SocketExposure::Socket);
     }
     // `host-path-sensitive` reports the root directory.
     let is_above = path != "/"
         && SOCKETS
             .iter()
             .any(|socket| path::is_at_or_below(socket, path));
-    is_above.then_some(Reach::Directory)
+    is_above.then_some(SocketExposure::Directory)
 }

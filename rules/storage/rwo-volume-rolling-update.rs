@@ -1,7 +1,7 @@
 //! Rolling updates that conflict with a single-node volume.
 
 use seaworthy_base::value::placeholder;
-use seaworthy_engine::{Anchor, Diagnostic, SetContext};
+use seaworthy_engine::{Anchor, SetContext, ViolationBuilder};
 use seaworthy_model::defaults;
 use seaworthy_model::graph::ClaimUse;
 use seaworthy_yaml::Node;
@@ -24,7 +24,7 @@ pub(crate) fn check(context: &SetContext) {
 fn violation<'c, 't>(
     context: &'c SetContext<'_, 't>,
     used: &ClaimUse<'t>,
-) -> Option<Diagnostic<'c>> {
+) -> Option<ViolationBuilder<'c>> {
     let object = context.objects.get(used.user)?;
     if !object.is("apps", "Deployment") {
         return None;
@@ -91,7 +91,7 @@ fn surge(spec: Node<'_>) -> Option<Anchor<'static, '_>> {
                 .trim_end_matches('%')
                 .trim_start_matches('0')
                 .is_empty();
-            (!is_none && !placeholder::is_unknown(&text)).then_some(Anchor::Value(surge))
+            (!is_none && !placeholder::is_placeholder(&text)).then_some(Anchor::Value(surge))
         }
         // The default of 25 % is one pod.
         None => Some(kind.map_or(Anchor::Key(strategy), Anchor::Value)),

@@ -34,19 +34,19 @@ pub(crate) fn check(context: &WorkloadContext) {
         .collect();
     let mut used = FxHashSet::default();
     let known: Vec<&str> = names.keys().chain(&claims).map(|name| &**name).collect();
-    let is_known = known.iter().all(|name| !placeholder::is_unknown(name));
+    let is_known = known.iter().all(|name| !placeholder::is_placeholder(name));
     for container in context.pod.containers() {
         for name in mounted(container) {
             used.insert(name.text());
             let text = name.text();
-            if is_known && !placeholder::is_unknown(&text) && !known.contains(&&*text) {
+            if is_known && !placeholder::is_placeholder(&text) && !known.contains(&&*text) {
                 undefined(context, container, name, &known);
             }
         }
         same_path(context, container);
     }
     let unused = names.iter().filter(|(name, _)| !used.contains(*name));
-    let is_used_by_unknown = used.iter().any(|name| placeholder::is_unknown(name));
+    let is_used_by_unknown = used.iter().any(|name| placeholder::is_placeholder(name));
     for (name, node) in unused.filter(|_| !is_used_by_unknown) {
         let message = format!("volume `{name}` is not mounted by any container");
         context.report(Anchor::Key(*node), message).case("unused");
@@ -96,7 +96,7 @@ fn same_path(context: &WorkloadContext, container: Container) {
         .items_at("volumeMounts")
         .filter_map(|mount| mount.get("mountPath"));
     let mut first = FxHashMap::default();
-    for path in paths.filter(|path| !placeholder::is_unknown(&path.text())) {
+    for path in paths.filter(|path| !placeholder::is_placeholder(&path.text())) {
         let Some(earlier) = first.insert(path.text(), path) else {
             continue;
         };

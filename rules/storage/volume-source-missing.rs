@@ -1,6 +1,6 @@
 //! Volumes without a source, which become an `emptyDir`.
 
-use seaworthy_api::Problem;
+use seaworthy_api::FaultKind;
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::{Anchor, WorkloadContext};
 use seaworthy_yaml::{Kind, Node};
@@ -17,10 +17,13 @@ pub(crate) fn check(context: &WorkloadContext) {
             .collect();
         let is_open = |entry: &Node| {
             let key = entry.key_text().unwrap_or_default();
-            !entry.is_null() || key == "emptyDir" || key == "<<" || placeholder::is_unknown(&key)
+            !entry.is_null()
+                || key == "emptyDir"
+                || key == "<<"
+                || placeholder::is_placeholder(&key)
         };
         if written.iter().any(is_open)
-            || placeholder::is_unknown(&name.text())
+            || placeholder::is_placeholder(&name.text())
             || is_claimed(context.object.root, &name.text())
         {
             check_projected(context, volume, name);
@@ -53,7 +56,7 @@ fn check_projected<'t>(
     let faults = context.faults(context.index);
     let is_dropped = |node: Node| {
         let mut dropped = faults.iter().filter(|fault| fault.node.id() == node.id());
-        dropped.any(|fault| matches!(fault.problem, Problem::Dropped(_)))
+        dropped.any(|fault| matches!(fault.problem, FaultKind::Dropped(_)))
     };
     let sources = volume.at("/projected/sources")?;
     let is_empty_source =

@@ -46,8 +46,8 @@ pub(crate) fn rust(text: &str) -> Result<String, String> {
     let databases = table.databases.iter().map(database);
     let databases = databases.collect::<Result<Vec<_>, _>>()?;
     let dumps: Vec<_> = table.dumps.iter().map(|row| format!("{row:?}")).collect();
-    Ok(list("PRODUCTS", "Product", &products)
-        + &list("DATABASES", "Database", &databases)
+    Ok(list("PRODUCTS", "BackupKind", &products)
+        + &list("DATABASES", "DatabaseKind", &databases)
         + &list("DUMPS", "&str", &dumps))
 }
 
@@ -55,7 +55,7 @@ fn product((name, product): (&String, &Product)) -> Result<String, String> {
     let kind = kind(name)?;
     let Product { paused, endpoints } = product;
     Ok(format!(
-        "Product {{ kind: {kind}, paused: {paused:?}, endpoints: &{endpoints:?} }}"
+        "BackupKind {{ kind: {kind}, paused: {paused:?}, endpoints: &{endpoints:?} }}"
     ))
 }
 
@@ -73,6 +73,6 @@ fn database((name, database): (&String, &Database)) -> Result<String, String> {
         .map(|(name, field)| Ok(format!("({}, {field:?})", kind(name)?)));
     let makers = makers.collect::<Result<Vec<_>, String>>()?.join(", ");
     Ok(format!(
-        "Database {{ kind: {of}, section: &{section:?}, enabled: {enabled:?}, schedules: &{schedules:?}, made_by: &[{makers}], replica: {replica:?} }}"
+        "DatabaseKind {{ kind: {of}, section: &{section:?}, enabled: {enabled:?}, schedules: &{schedules:?}, made_by: &[{makers}], replica: {replica:?} }}"
     ))
 }

@@ -8,7 +8,7 @@ use seaworthy_base::value::version;
 use seaworthy_project::source::{SchemaLocation, Since};
 use seaworthy_report::{Format, Show};
 
-use super::RuleSource;
+use super::RuleSourceArgs;
 use super::choices::choice;
 use crate::config::{
     Color, FailOn, {self},
@@ -18,7 +18,7 @@ use crate::config::{
 pub(super) const AFTER_CHECK: &str = "Exit codes: 0 = no findings at or above `--fail-on`, 1 = findings, or nothing to check in the given paths, 2 = seaworthy could not run";
 
 #[derive(Args, Debug)]
-pub(super) struct Check {
+pub(super) struct CheckArgs {
     /// Files and directories; `-` is standard input [default: .].
     #[arg(value_name = "PATH")]
     paths: Vec<PathBuf>,
@@ -146,7 +146,7 @@ pub(super) struct RunFlags {
     stdin_filename: Option<String>,
 
     #[command(flatten)]
-    rules: RuleSource,
+    rules: RuleSourceArgs,
 
     /// Number of threads; 0 uses one per CPU core.
     #[arg(long, short, value_name = "N", default_value_t = 0)]
@@ -183,7 +183,7 @@ fn versions(text: &str) -> Result<config::Versions, String> {
     version::range(text.trim()).map(config::Versions)
 }
 
-impl Check {
+impl CheckArgs {
     pub(super) fn into_options(self) -> config::Options {
         let format = self.format.unwrap_or_else(config::format_for_here);
         let since = self.since.map(config::since_for_here);

@@ -74,7 +74,7 @@ choices! {
         "test-data" => Self::Hidden(Reason::Purpose(Purpose::TestData)), "Findings in test data";
         "unused" => Self::Hidden(Reason::Purpose(Purpose::Unused)), "Findings in files that nothing applies";
     }
-    survey::Format {
+    survey::SurveyFormat {
         "text" => Self::Text, "For a terminal";
         "markdown" => Self::Markdown, "For a wiki or a pull request";
         "html" => Self::Html, "One self-contained file with a dependency graph";

@@ -19,12 +19,12 @@ use crate::config::{
     Listing, Page, {self},
 };
 use crate::survey;
-use check::{AFTER_CHECK, Check, RunFlags};
+use check::{AFTER_CHECK, CheckArgs, RunFlags};
 use choices::choice;
 
 /// A parsed command line.
 #[derive(Clone, Debug)]
-pub enum Request {
+pub enum Invocation {
     /// Check manifests.
     Check(Box<config::Options>),
     /// Print the commands that download charts.
@@ -36,7 +36,7 @@ pub enum Request {
         /// The files and rules to check.
         options: Box<config::Options>,
         /// The output format.
-        format: survey::Format,
+        format: survey::SurveyFormat,
         /// The output file, or `None` for standard output.
         file: Option<PathBuf>,
     },
@@ -62,50 +62,52 @@ pub enum Request {
 ///
 /// # Errors
 ///
-/// When it is invalid or asks for help. Print the result with [`Failure::print`].
-pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Request, Failure> {
+/// When it is invalid or asks for help. Print the result with [`UsageError::print`].
+pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Invocation, UsageError> {
     let arguments: Vec<OsString> = arguments.into_iter().collect();
     let mut program = program(arguments.first());
     let cli = program
         .try_get_matches_from_mut(arguments)
         .and_then(|matches| Cli::from_arg_matches(&matches))
-        .map_err(Failure)?;
+        .map_err(UsageError)?;
     Ok(match cli.command {
-        Command::Check(check) => Request::Check(Box::new(check.into_options())),
+        Command::Check(check) => Invocation::Check(Box::new(check.into_options())),
         Command::Survey(survey) => survey.into_request(),
         Command::Explain {
             rule,
             format,
             rules,
-        } => Request::Explain(rule, format, rules.into()),
+        } => Invocation::Explain(rule, format, rules.into()),
         Command::Rules {
             format,
             rules,
             command,
         } => match command {
-            Some(RulesCommand::New { id, rules }) => Request::NewRule(id, rules.into()),
-            None => Request::Rules(format, rules.into()),
+            Some(RulesCommand::New { id, rules }) => Invocation::NewRule(id, rules.into()),
+            None => Invocation::Rules(format, rules.into()),
         },
-        Command::Test { paths, rules } => Request::Test(paths, rules.into()),
-        Command::Import(import) => Request::Import(config::ImportOptions {
+        Command::Test { paths, rules } => Invocation::Test(paths, rules.into()),
+        Command::Import(import) => Invocation::Import(config::ImportOptions {
             files: import.files,
             kubeconform: import.kubeconform,
             write: import.write,
         }),
-        Command::Render(render) => Request::Render(Box::new(render.into_options())),
-        Command::Server => Request::Server,
-        Command::Charts { paths, rules } => Request::Charts(Box::new(config::Options {
+        Command::Render(render) => Invocation::Render(Box::new(render.into_options())),
+        Command::Server => Invocation::Server,
+        Command::Charts { paths, rules } => Invocation::Charts(Box::new(config::Options {
             paths,
             rules: rules.into(),
             ..config::Options::default()
         })),
-        Command::Init => Request::Init,
+        Command::Init => Invocation::Init,
         Command::Completions { shell } => {
             let mut script = Vec::new();
             clap_complete::generate(shell, &mut with_completions(), "seaworthy", &mut script);
-            Request::Print(script)
+            Invocation::Print(script)
         }
-        Command::Man { command } => Request::Print(manual(command.as_deref()).map_err(Failure)?),
+        Command::Man { command } => {
+            Invocation::Print(manual(command.as_deref()).map_err(UsageError)?)
+        }
     })
 }
 
@@ -180,9 +182,9 @@ fn unknown(program: &mut clap::Command, name: &str) -> clap::Error {
 
 /// An invalid command line, or a request for help.
 #[derive(Debug)]
-pub struct Failure(clap::Error);
+pub struct UsageError(clap::Error);
 
-impl Failure {
+impl UsageError {
     /// Prints it where it belongs and returns the exit code: 0 for help, 2 for an error.
     #[must_use]
     pub fn print(&self) -> u8 {
@@ -209,7 +211,7 @@ struct Cli {
 enum Command {
     /// Check manifests and report problems.
     #[command(after_help = AFTER_CHECK)]
-    Check(Box<Check>),
+    Check(Box<CheckArgs>),
     /// Print the objects of a chart or kustomization, or those that a Flux or Argo CD object deploys
     #[command(after_help = render::AFTER_RENDER)]
     Render(Box<render::Render>),
@@ -219,14 +221,14 @@ enum Command {
         #[arg(default_value = ".")]
         paths: Vec<PathBuf>,
         #[command(flatten)]
-        rules: RuleSource,
+        rules: RuleSourceArgs,
     },
     /// Write a one-page production-readiness report for a cluster.
     ///
     /// The report covers installation, control plane, monitoring, backup, registry, CI and Git, storage, Ceph, debugging and
     /// workloads. It also lists what the files do not show.
     #[command(after_help = AFTER_SURVEY)]
-    Survey(Box<Survey>),
+    Survey(Box<SurveyArgs>),
     /// Explain a rule: the problem, its impact and the fix.
     Explain {
         /// A rule ID, or another linter's ID such as `CKV_K8S_16`.
@@ -237,7 +239,7 @@ enum Command {
         format: Page,
 
         #[command(flatten)]
-        rules: RuleSource,
+        rules: RuleSourceArgs,
     },
     /// Run the language server for editors, on standard input and output.
     Server,
@@ -253,7 +255,7 @@ enum Command {
         format: Listing,
 
         #[command(flatten)]
-        rules: RuleSource,
+        rules: RuleSourceArgs,
 
         #[command(subcommand)]
         command: Option<RulesCommand>,
@@ -266,7 +268,7 @@ enum Command {
         paths: Vec<PathBuf>,
 
         #[command(flatten)]
-        rules: RuleSource,
+        rules: RuleSourceArgs,
     },
     /// Generate a shell completion script.
     Completions {
@@ -289,12 +291,12 @@ enum RulesCommand {
         id: String,
 
         #[command(flatten)]
-        rules: RuleSource,
+        rules: RuleSourceArgs,
     },
 }
 
 #[derive(Args, Debug)]
-struct RuleSource {
+struct RuleSourceArgs {
     /// Also load custom rules from this directory.
     #[arg(long, value_name = "DIR")]
     rules: Vec<PathBuf>,
@@ -331,14 +333,14 @@ const AFTER_SURVEY: &str =
     "Exit codes: 0 = no errors, 1 = errors, or nothing to check, 2 = seaworthy could not run";
 
 #[derive(Args, Debug)]
-struct Survey {
+struct SurveyArgs {
     /// Files and directories; `-` is standard input.
     #[arg(value_name = "PATH", default_value = ".")]
     paths: Vec<PathBuf>,
 
     /// Output format.
-    #[arg(long, value_parser = choice::<survey::Format>(), value_name = "FORMAT", default_value = "text")]
-    format: survey::Format,
+    #[arg(long, value_parser = choice::<survey::SurveyFormat>(), value_name = "FORMAT", default_value = "text")]
+    format: survey::SurveyFormat,
 
     /// Write the report to a file.
     #[arg(long, short, value_name = "FILE")]
@@ -348,14 +350,14 @@ struct Survey {
     run: RunFlags,
 }
 
-impl Survey {
-    fn into_request(self) -> Request {
+impl SurveyArgs {
+    fn into_request(self) -> Invocation {
         let options = config::Options {
             paths: self.paths,
             compat: true,
             ..self.run.into_options()
         };
-        Request::Survey {
+        Invocation::Survey {
             options: Box::new(options),
             format: self.format,
             file: self.output,
@@ -363,8 +365,8 @@ impl Survey {
     }
 }
 
-impl From<RuleSource> for config::RuleSource {
-    fn from(source: RuleSource) -> Self {
+impl From<RuleSourceArgs> for config::RuleSource {
+    fn from(source: RuleSourceArgs) -> Self {
         Self {
             config: source.config,
             no_config: source.no_config,

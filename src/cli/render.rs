@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use clap::Args;
-use seaworthy_project::render::Settings;
+use seaworthy_project::render::RenderSettings;
 
 use crate::config::RenderOptions;
 
@@ -40,8 +40,8 @@ pub(super) struct Render {
     repository: Vec<(String, String)>,
 
     /// Settings of the controller, such as '{"strict": true}' or '{"tracking": "label"}'
-    #[arg(long, value_name = "JSON", help_heading = "Flux and Argo CD", value_parser = |text: &str| serde_json::from_str::<Settings>(text))]
-    controller: Option<Settings>,
+    #[arg(long, value_name = "JSON", help_heading = "Flux and Argo CD", value_parser = |text: &str| serde_json::from_str::<RenderSettings>(text))]
+    controller: Option<RenderSettings>,
 
     #[command(flatten)]
     helm: super::helm::HelmFlags,
@@ -49,7 +49,7 @@ pub(super) struct Render {
 
 impl Render {
     pub(super) fn into_options(self) -> RenderOptions {
-        let mut settings = Settings {
+        let mut settings = RenderSettings {
             is_exact: true,
             ..self.controller.unwrap_or_default()
         };

@@ -88,8 +88,7 @@ pub fn check(options: &Options) -> Result<u8, Error> {
         super::hook::print_unchecked(&report, past);
     }
     let code = verdict(options, threshold, discovery, &report, &view);
-    let has_gaps =
-        configuration.fails_on_gaps() && report.coverage.count(Outcome::NotUnderstood) > 0;
+    let has_gaps = configuration.fails_on_gaps() && report.coverage.count(Outcome::NotChecked) > 0;
     if has_gaps {
         terminal::print_stderr("`fail-on-gaps` is set, and some inputs could not be checked");
     }

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::path::Path;
 
-use seaworthy_base::finding::{Entry, Outcome, Report};
+use seaworthy_base::finding::{FileCoverage, Outcome, Report};
 use seaworthy_project::source::GitSnapshot;
 use seaworthy_report::visible;
 
@@ -24,8 +24,8 @@ pub(super) fn print_unchecked(report: &Report, past: &GitSnapshot) {
     }
     let mut named = HashSet::new();
     let entries = report.coverage.entries.iter();
-    for Entry { path, reason, .. } in
-        entries.filter(|entry| entry.outcome == Outcome::NotUnderstood)
+    for FileCoverage { path, reason, .. } in
+        entries.filter(|entry| entry.outcome == Outcome::NotChecked)
     {
         if past.has_changed(Path::new(&**path)) {
             terminal::print_stderr(visible::line(&format!("not checked: {path}: {reason}")));

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use seaworthy_base::finding::{Coverage, Entry, Outcome};
+use seaworthy_base::finding::{Coverage, FileCoverage, Outcome};
 use seaworthy_project::source::{
     Discovery, Excludes, shown, {self},
 };
@@ -29,7 +29,7 @@ struct ProjectSummary {
     objects: usize,
     files: usize,
     /// The inputs that could not be checked, by reason.
-    not_understood: BTreeMap<String, Vec<Entry>>,
+    not_understood: BTreeMap<String, Vec<FileCoverage>>,
 
     others: Vec<String>,
 }
@@ -91,7 +91,7 @@ impl ProjectSummary {
                 0 => String::new(),
                 more => format!(", and {more} more like it"),
             };
-            let Entry { path, reason, .. } = first;
+            let FileCoverage { path, reason, .. } = first;
             terminal::print_stderr(format_args!("found {path}{more}: {reason}"));
         }
         if !self.others.is_empty() {
@@ -107,10 +107,10 @@ impl ProjectSummary {
 }
 
 /// Groups the inputs that could not be checked by their reason.
-fn not_understood(coverage: &Coverage) -> BTreeMap<String, Vec<Entry>> {
+fn not_understood(coverage: &Coverage) -> BTreeMap<String, Vec<FileCoverage>> {
     let mut alike: BTreeMap<_, Vec<_>> = BTreeMap::new();
     let entries = coverage.entries.iter();
-    for entry in entries.filter(|entry| entry.outcome == Outcome::NotUnderstood) {
+    for entry in entries.filter(|entry| entry.outcome == Outcome::NotChecked) {
         alike
             .entry(entry.shared_reason())
             .or_default()

@@ -32,9 +32,9 @@ pub fn new_rule(id: &str, source: &RuleSource) -> Result<u8, Error> {
     let file = directory.join(format!("{id}.yaml"));
     let path = shown(&file);
     let rule = CustomRule::read(&path, &format!("{id}.yaml"), SKELETON.to_owned());
-    let rule = rule.map_err(|problem| fail(words(&problem)))?;
+    let rule = rule.map_err(|problem| fail(describe(&problem)))?;
     if let Some(problem) = clashes(&[rule]).map_err(fail)?.first() {
-        return Err(fail(words(problem)));
+        return Err(fail(describe(problem)));
     }
     write(&directory, &file)
         .map_err(|error| fail(format_args!("cannot write `{path}`: {error}")))?;
@@ -58,7 +58,7 @@ fn write(directory: &Path, file: &PathBuf) -> std::io::Result<()> {
     write!(file, "{}{SKELETON}", schema_comment("seaworthy-rule"))
 }
 
-fn words(problem: &seaworthy_base::finding::Problem) -> String {
+fn describe(problem: &seaworthy_base::finding::Problem) -> String {
     match &problem.help {
         Some(help) => format!("{}; {help}", problem.message),
         None => problem.message.clone(),

@@ -1,19 +1,19 @@
 //! Applies the configurations to the rules of a run.
 
-use seaworthy_engine::{Embedded, Rule};
+use seaworthy_engine::{Rule, RuleDefinition};
 
 use super::rulebook::{
     CustomRules, {self},
 };
 use super::{Error, fail};
 use crate::config::{Configuration, Options, Policy};
-use crate::lint::Variant;
+use crate::lint::RuleVariant;
 
 /// The compiled rules, one policy per configuration, and the variants of rules that have other parameters for some files.
 pub(super) struct ResolvedRules {
     pub(super) rules: Vec<Rule>,
     pub(super) policies: Vec<Policy>,
-    pub(super) variants: Vec<Variant>,
+    pub(super) variants: Vec<RuleVariant>,
 }
 
 impl ResolvedRules {
@@ -58,12 +58,12 @@ impl ResolvedRules {
 /// Returns the rules whose parameters an override changes.
 fn overridden(
     configuration: &Configuration,
-    files: &[Embedded],
+    files: &[RuleDefinition],
     policy: usize,
-) -> Result<Vec<Variant>, Error> {
-    let variant = |(of, overridden): (usize, Vec<(usize, Embedded)>)| {
+) -> Result<Vec<RuleVariant>, Error> {
+    let variant = |(of, overridden): (usize, Vec<(usize, RuleDefinition)>)| {
         let (places, own): (Vec<_>, Vec<_>) = overridden.into_iter().unzip();
-        Ok(Variant {
+        Ok(RuleVariant {
             policy,
             of: Some(of),
             places,
@@ -77,17 +77,17 @@ fn overridden(
 /// Returns the rules whose parameters a subdirectory changes.
 fn differing(
     configuration: &Configuration,
-    own: Vec<Embedded>,
-    files: &[Embedded],
+    own: Vec<RuleDefinition>,
+    files: &[RuleDefinition],
     policy: usize,
-) -> Result<Option<Variant>, Error> {
+) -> Result<Option<RuleVariant>, Error> {
     let pairs = own.into_iter().zip(files).enumerate();
     let differing = pairs.filter(|(_, (own, file))| own.file.params != file.file.params);
     let (places, own): (Vec<_>, Vec<_>) = differing.map(|(place, (own, _))| (place, own)).unzip();
     if places.is_empty() {
         return Ok(None);
     }
-    Ok(Some(Variant {
+    Ok(Some(RuleVariant {
         policy,
         of: None,
         places,
@@ -97,12 +97,12 @@ fn differing(
 
 /// Compiles rule files.
 pub(super) fn compile_all(
-    files: Vec<Embedded>,
+    files: Vec<RuleDefinition>,
     configuration: &Configuration,
 ) -> Result<Vec<Rule>, Error> {
-    let make = |rule: Embedded| {
+    let make = |rule: RuleDefinition| {
         if !configuration.sets_params(&rule.id) {
-            return seaworthy_rules::as_written(rule).map_err(fail);
+            return seaworthy_rules::lazy_rule(rule).map_err(fail);
         }
         let id = rule.id.clone();
         seaworthy_rules::rule(rule).map_err(|why| {

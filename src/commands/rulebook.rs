@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
 use seaworthy_base::finding::Problem;
-use seaworthy_engine::{CustomRule, Embedded};
+use seaworthy_engine::{CustomRule, RuleDefinition};
 use seaworthy_project::source::{
     DirectoryError, confine_link, read_file, resolved, shown, yaml_files,
 };
@@ -23,7 +23,7 @@ pub(super) fn configuration(source: &RuleSource) -> Result<Configuration, Error>
 }
 
 /// The file of every rule, sorted by id.
-pub(super) fn files(own: &[CustomRule]) -> Result<Vec<Embedded>, Error> {
+pub(super) fn files(own: &[CustomRule]) -> Result<Vec<RuleDefinition>, Error> {
     let mut files = embedded::all().map_err(fail)?;
     if !own.is_empty() {
         files.retain(|built_in| own.iter().all(|rule| rule.id != built_in.id));

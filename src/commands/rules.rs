@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use seaworthy_engine::{Default, Rule};
+use seaworthy_engine::{Activation, Rule};
 use seaworthy_report::{severity_word, visible};
 
 use super::rulebook::{
@@ -119,7 +119,7 @@ fn sorted(rules: &[Rule]) -> Vec<&Rule> {
 
 fn default(rule: &Rule) -> &'static str {
     match rule.file.default {
-        Default::On => "on",
-        Default::OptIn => "opt-in",
+        Activation::On => "on",
+        Activation::OptIn => "opt-in",
     }
 }

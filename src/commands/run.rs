@@ -93,7 +93,7 @@ impl Run {
             policies.any(|policy| policy.selection.has(index, rules))
         };
         let off = rules.iter().enumerate().filter(|(index, rule)| {
-            rule.file.default == seaworthy_engine::Default::On && !runs(*index)
+            rule.file.default == seaworthy_engine::Activation::On && !runs(*index)
         });
         off.map(|(_, rule)| &*rule.id).collect()
     }
@@ -106,7 +106,7 @@ impl Run {
             variants,
         } = &self.resolved;
         let linter = Linter::with_policies(rules, policies.clone())
-            .with(&self.configuration.clusters)
+            .with_clusters(&self.configuration.clusters)
             .with_helm(options.helm_version, &self.values)
             .with_typed_paths(options.are_paths_typed && !is_hook())
             .with_variants(variants);
@@ -168,7 +168,7 @@ fn warn_unsupported(configuration: &Configuration, nested: &[Configuration]) {
     let all = std::iter::once(configuration).chain(nested);
     let mut versions: Vec<_> = all.flat_map(Configuration::versions).collect();
     versions.sort();
-    let known = [OLDEST, NEWEST].map(Version::of_minor);
+    let known = [OLDEST, NEWEST].map(Version::from_minor);
     let ends = [versions.first(), versions.last()];
     let beyond = |version: &&Version| !(known[0]..=known[1]).contains(*version);
     let mut unknown: Vec<_> = ends.into_iter().flatten().filter(beyond).collect();
@@ -185,7 +185,7 @@ fn warn_unsupported(configuration: &Configuration, nested: &[Configuration]) {
 /// A path or a stream without objects is usually a typo or a failed command. A project without manifests is not a mistake.
 pub(super) fn nothing_linted(options: &Options, discovery: &Discovery, report: &Report) -> u8 {
     let mut entries = report.coverage.entries.iter();
-    let unread = entries.find(|entry| entry.outcome == Outcome::NotUnderstood);
+    let unread = entries.find(|entry| entry.outcome == Outcome::NotChecked);
     let mut message = "nothing was checked: no Kubernetes object was found".to_owned();
     if let Some(entry) = unread {
         let _ = write!(message, "; {}: {}", entry.path, entry.reason);

@@ -13,7 +13,7 @@ use super::{CLEAN, Error, FOUND, fail};
 use crate::config::{ConfigError, Options};
 use crate::lint::ResultCache;
 use crate::server::{
-    Check, Failure, {self},
+    CheckProject, ProjectFailure, {self},
 };
 
 /// Serves an editor on standard input and output. As the protocol requires, the exit code is 1 without a `shutdown` request.
@@ -31,14 +31,14 @@ pub fn server() -> Result<u8, Error> {
     Ok(if is_shut_down { CLEAN } else { FOUND })
 }
 
-fn new_check() -> Box<Check> {
+fn new_check() -> Box<CheckProject> {
     let cache = RenderCache::default();
     let mut results = ResultCache::default();
     Box::new(move |options, has_disk_changed| {
         if has_disk_changed {
             results = ResultCache::default();
         }
-        check(options, &cache, &results).map_err(|error| Failure {
+        check(options, &cache, &results).map_err(|error| ProjectFailure {
             message: error.to_string(),
             problems: match error {
                 Error::Config(ConfigError::Wrong(problems)) => problems,
@@ -55,7 +55,7 @@ fn check(options: &Options, cache: &RenderCache, results: &ResultCache) -> Resul
     let linter = run
         .linter(options)
         .caching(cache)
-        .reusing(results)
+        .with_result_cache(results)
         .with_baseline(baseline.as_ref());
     let report = linter.lint(&run.discovery, &|_| ());
     results.evict_unused();

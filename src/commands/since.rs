@@ -31,7 +31,7 @@ pub(super) fn unchanged(options: &Options, linter: &Linter<'_>, view: &View) -> 
     };
     let report = Report {
         changes: Some(Changes::default()),
-        ..linter.nothing()
+        ..linter.empty_report()
     };
     for output in &options.outputs {
         write(output, &report, &quiet).map_err(fail)?;

@@ -16,11 +16,11 @@ use super::terminal::{
 use super::{CLEAN, Error, FOUND, cannot_write, fail, print};
 use crate::config::Options;
 use crate::survey::{
-    Format, Screen, Survey, Verdict, {self},
+    Screen, Survey, SurveyFormat, Verdict, {self},
 };
 
 /// Runs the command and returns the exit code. Only errors fail a survey.
-pub fn survey(options: &Options, format: Format, file: Option<&Path>) -> Result<u8, Error> {
+pub fn survey(options: &Options, format: SurveyFormat, file: Option<&Path>) -> Result<u8, Error> {
     crate::lint::use_threads(options.jobs).map_err(fail)?;
     let run = Run::of(options)?;
     let progress = Progress::new(options.progress, run.discovery.sources.len());
@@ -48,7 +48,7 @@ pub fn survey(options: &Options, format: Format, file: Option<&Path>) -> Result<
 fn write(
     survey: &Survey<'_>,
     options: &Options,
-    format: Format,
+    format: SurveyFormat,
     file: Option<&Path>,
 ) -> Result<(), Error> {
     let screen = match file {
@@ -60,9 +60,9 @@ fn write(
     };
     let mut page = Vec::new();
     let escaping = match format {
-        Format::Json => seaworthy_report::Format::Json,
-        Format::Html => seaworthy_report::Format::Html,
-        Format::Text | Format::Markdown => seaworthy_report::Format::Full,
+        SurveyFormat::Json => seaworthy_report::Format::Json,
+        SurveyFormat::Html => seaworthy_report::Format::Html,
+        SurveyFormat::Text | SurveyFormat::Markdown => seaworthy_report::Format::Full,
     };
     let written = survey::write(
         format,

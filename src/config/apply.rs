@@ -3,16 +3,16 @@
 use rustc_hash::FxHashSet;
 use seaworthy_base::files::Locator;
 use seaworthy_base::finding::Problem;
-use seaworthy_engine::Embedded;
+use seaworthy_engine::RuleDefinition;
 use seaworthy_project::source::DirectoryError;
 use serde_json::Value;
 
 use super::file::Configuration;
 use super::find::ConfigError;
-use super::names::{Names, Part, UnknownWord};
+use super::names::{RuleCase, RuleNames, UnknownWord};
 use super::read::{listed, suggestion};
-use super::setting::Setting;
-use super::values::{Param, Table, Word};
+use super::setting::RuleSetting;
+use super::values::{Param, Word, WordTable};
 
 /// The rule and the parameter that `registries` sets.
 const ALLOWING: (&str, &str) = ("image-registry-not-allowed", "allowed");
@@ -26,8 +26,8 @@ impl Configuration {
     /// # Errors
     ///
     /// Lists every unknown rule, case, group, profile and parameter, and every value of the wrong type.
-    pub fn apply(&self, rules: &mut [Embedded]) -> Result<(), ConfigError> {
-        let (chain, names) = (self.chain(), Names::of_files(rules));
+    pub fn apply(&self, rules: &mut [RuleDefinition]) -> Result<(), ConfigError> {
+        let (chain, names) = (self.chain(), RuleNames::from_files(rules));
         let enforced: Vec<_> = (0..chain.len())
             .map(|index| names.enforced(&chain[..index]))
             .collect();
@@ -58,14 +58,17 @@ impl Configuration {
 
     /// Returns each override that changes parameters, by index, with the changed rules. Call [`Configuration::apply`] first.
     #[must_use]
-    pub fn overridden(&self, rules: &[Embedded]) -> Vec<(usize, Vec<(usize, Embedded)>)> {
-        let names = Names::of_files(rules);
+    pub fn overridden(
+        &self,
+        rules: &[RuleDefinition],
+    ) -> Vec<(usize, Vec<(usize, RuleDefinition)>)> {
+        let names = RuleNames::from_files(rules);
         let chain = self.chain();
         let all = chain.iter().enumerate().flat_map(|(index, file)| {
             let enforced = names.enforced(&chain[..index]);
             let places = Locator::new(file.path.clone(), &file.text);
             let values = file.overrides.iter().map(|own| {
-                let values = of_table(&own.rules, &names, rules, &places);
+                let values = table_params(&own.rules, &names, rules, &places);
                 let mut values = values.unwrap_or_default();
                 values.retain(|(rule, _)| !is_among(*rule, &enforced));
                 values
@@ -83,9 +86,9 @@ impl Configuration {
     }
 
     /// Validates this file, including its overrides, and returns its top-level parameters.
-    fn own_values(&self, rules: &[Embedded]) -> Result<Values, Vec<Problem>> {
+    fn own_values(&self, rules: &[RuleDefinition]) -> Result<Values, Vec<Problem>> {
         let places = Locator::new(self.path.clone(), &self.text);
-        let names = Names::of_files(rules);
+        let names = RuleNames::from_files(rules);
         let words = self.select.iter().chain(&self.ignore).chain(&self.enforce);
         let mut problems: Vec<_> = words
             .filter_map(|word| unknown_word(names.find(&word.text), word, &places))
@@ -95,12 +98,12 @@ impl Configuration {
             profiles.filter_map(|word| unknown_word(names.profile(&word.text), word, &places)),
         );
         let mut values = Vec::new();
-        match of_table(&self.rules, &names, rules, &places) {
+        match table_params(&self.rules, &names, rules, &places) {
             Ok(own) => values = own,
             Err(wrong) => problems.extend(wrong),
         }
         for own in &self.overrides {
-            let wrong = of_table(&own.rules, &names, rules, &places).err();
+            let wrong = table_params(&own.rules, &names, rules, &places).err();
             problems.extend(wrong.into_iter().flatten());
         }
         if problems.is_empty() {
@@ -151,10 +154,10 @@ impl Configuration {
 }
 
 /// The parameters of a table, by rule.
-fn of_table(
-    table: &Table<Setting>,
-    names: &Names<'_>,
-    rules: &[Embedded],
+fn table_params(
+    table: &WordTable<RuleSetting>,
+    names: &RuleNames<'_>,
+    rules: &[RuleDefinition],
     places: &Locator<'_>,
 ) -> Result<Values, Vec<Problem>> {
     let (mut values, mut problems) = (Vec::new(), Vec::new());
@@ -179,7 +182,7 @@ fn of_table(
 }
 
 fn unknown_word(
-    found: Result<Vec<Part>, UnknownWord>,
+    found: Result<Vec<RuleCase>, UnknownWord>,
     word: &Word,
     places: &Locator<'_>,
 ) -> Option<Problem> {
@@ -195,7 +198,7 @@ fn unknown_word(
     })
 }
 
-fn unknown_rule(names: &Names<'_>, id: &Word, places: &Locator<'_>) -> Problem {
+fn unknown_rule(names: &RuleNames<'_>, id: &Word, places: &Locator<'_>) -> Problem {
     let help = suggestion(&id.text, names.ids());
     let help = help.unwrap_or_else(|| "`seaworthy rules` lists every rule".to_owned());
     Problem {
@@ -206,8 +209,8 @@ fn unknown_rule(names: &Names<'_>, id: &Word, places: &Locator<'_>) -> Problem {
 
 /// Checks that each value has the type of the parameter's default.
 fn checked_params(
-    rule: &Embedded,
-    params: &Table<Param>,
+    rule: &RuleDefinition,
+    params: &WordTable<Param>,
     places: &Locator<'_>,
 ) -> Result<Vec<(String, Value)>, Vec<Problem>> {
     let (mut values, mut problems) = (Vec::new(), Vec::new());
@@ -234,7 +237,7 @@ fn checked_params(
     }
 }
 
-fn unknown_param(rule: &Embedded, name: &Word, places: &Locator<'_>) -> Problem {
+fn unknown_param(rule: &RuleDefinition, name: &Word, places: &Locator<'_>) -> Problem {
     let known = rule.file.params.keys().map(String::as_str);
     let help = match suggestion(&name.text, known.clone()) {
         None if known.len() == 0 => "it has no parameters".to_owned(),
@@ -288,6 +291,6 @@ fn list_of(items: &[Value]) -> String {
     }
 }
 
-fn is_among(rule: usize, parts: &FxHashSet<Part>) -> bool {
+fn is_among(rule: usize, parts: &FxHashSet<RuleCase>) -> bool {
     parts.iter().any(|part| part.0 == rule)
 }

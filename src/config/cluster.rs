@@ -7,8 +7,8 @@ use seaworthy_project::source::Globs;
 use seaworthy_yaml::Node;
 use serde_json::Value;
 
-use super::read::{Key, Keyed, Noun, Read, Reader, key};
-use super::values::{Namespace, Paths, Versions, Word};
+use super::read::{ConfigReader, KeyDefinition, Keyed, Noun, Read, key};
+use super::values::{NamespaceName, Paths, Versions, Word};
 
 /// A cluster and the files that are applied to it.
 #[derive(Clone, Debug, Default)]
@@ -16,7 +16,7 @@ pub struct DeclaredCluster {
     /// The facts about the cluster, including the top-level versions and external objects.
     pub cluster: Cluster,
     /// The namespace of objects that name none.
-    pub namespace: Option<Namespace>,
+    pub namespace: Option<NamespaceName>,
     /// The file and the line of its name.
     pub place: (std::sync::Arc<str>, u32),
     pub(super) name: Option<Word>,
@@ -37,7 +37,7 @@ impl DeclaredCluster {
 impl Keyed for DeclaredCluster {
     const NAME: &'static str = "the cluster";
 
-    fn keys() -> Vec<Key<Self>> {
+    fn keys() -> Vec<KeyDefinition<Self>> {
         vec![
             key(
                 "name",
@@ -100,7 +100,7 @@ impl Read for DeclaredCluster {
         Self::schema_of_keys()
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         Self::read_keys(node, reader)
     }
 }

@@ -9,10 +9,10 @@ use seaworthy_yaml::{Document, Tree};
 
 use super::cluster::DeclaredCluster;
 use super::file::Configuration;
-use super::read::{Keyed, Reader};
+use super::read::{ConfigReader, Keyed};
 use super::values::{Glob, Word};
 
-impl Reader<'_> {
+impl ConfigReader<'_> {
     /// Reads the single document. Returns `None` if the file is empty or has a syntax error.
     pub(super) fn root<K: Keyed>(&mut self, tree: &Tree) -> Option<K> {
         self.name = K::NAME;
@@ -59,7 +59,7 @@ impl Reader<'_> {
 
 impl Configuration {
     /// Compiles the globs and completes the clusters.
-    pub(super) fn finish(&mut self, directory: &Path, reader: &mut Reader<'_>) {
+    pub(super) fn finish(&mut self, directory: &Path, reader: &mut ConfigReader<'_>) {
         self.excluded = matcher(directory, &self.exclude, reader);
         let purposes = self.purposes.0.iter();
         self.purpose_globs = purposes
@@ -102,7 +102,7 @@ impl Configuration {
     }
 }
 
-fn check_unique(names: &[&Word], reader: &mut Reader<'_>) {
+fn check_unique(names: &[&Word], reader: &mut ConfigReader<'_>) {
     let mut known: HashMap<&str, &Word> = HashMap::new();
     for &name in names {
         let first = *known.entry(&name.text).or_insert(name);
@@ -115,7 +115,7 @@ fn check_unique(names: &[&Word], reader: &mut Reader<'_>) {
 }
 
 /// Compiles valid globs. Together they can still exceed the matcher's size limit.
-fn matcher(directory: &Path, globs: &[Glob], reader: &mut Reader<'_>) -> Globs {
+fn matcher(directory: &Path, globs: &[Glob], reader: &mut ConfigReader<'_>) -> Globs {
     Globs::new(directory, globs).unwrap_or_else(|error| {
         reader.problem(Span::default(), error.to_string());
         Globs::default()

@@ -23,7 +23,7 @@ impl Configuration {
     pub fn load(file: &Path) -> Result<Self, ConfigError> {
         let text = confine_link(file)
             .and_then(|()| read_file(file))
-            .map_err(|error| ConfigError::of_text(file, error))?;
+            .map_err(|error| ConfigError::from_text(file, error))?;
         Self::with_bases(file, text, &mut vec![resolved(file)], &mut 0)
     }
 

@@ -18,10 +18,10 @@ use super::cluster::DeclaredCluster;
 use super::options::Options;
 use super::overrides::Override;
 use super::purposes::{ByPurpose, PurposePaths};
-use super::read::{Key, Keyed, Reader, key};
+use super::read::{ConfigReader, KeyDefinition, Keyed, key};
 use super::roles::Roles;
-use super::setting::Setting;
-use super::values::{Extends, FailOn, Glob, RuleDirectory, Table, Versions, Word};
+use super::setting::RuleSetting;
+use super::values::{Extends, FailOn, Glob, RuleDirectory, Versions, Word, WordTable};
 
 /// The default name of the baseline.
 const BASELINE: &str = "seaworthy-baseline.json";
@@ -40,7 +40,7 @@ pub struct Configuration {
     /// Rules that always run, and that only this file can suppress or weaken.
     pub enforce: Vec<Word>,
     /// Severities and parameters.
-    pub rules: Table<Setting>,
+    pub rules: WordTable<RuleSetting>,
     /// Settings for some files and objects, in file order.
     pub overrides: Vec<Override>,
     /// Directories with custom rules, relative to this file.
@@ -82,7 +82,7 @@ pub struct Configuration {
 impl Keyed for Configuration {
     const NAME: &'static str = "the configuration";
 
-    fn keys() -> Vec<Key<Self>> {
+    fn keys() -> Vec<KeyDefinition<Self>> {
         vec![
             key(
                 "extends",
@@ -190,7 +190,7 @@ impl Configuration {
     pub fn read(path: &Path, text: String) -> Result<Self, Vec<Problem>> {
         let name: Arc<str> = shown(path).into();
         let tree = Tree::from_yaml(&text);
-        let mut reader = Reader::new(Locator::new(name.clone(), &text));
+        let mut reader = ConfigReader::new(Locator::new(name.clone(), &text));
         let directory = path.parent().unwrap_or(Path::new(""));
         let mut configuration: Self = reader.root(&tree).unwrap_or_default();
         configuration.finish(directory, &mut reader);

@@ -35,7 +35,7 @@ impl Configuration {
         let own = if options.rules.no_config {
             None
         } else {
-            Self::of_run(options)?
+            Self::for_run(options)?
         };
         own.unwrap_or_default().on_central(options)
     }
@@ -45,7 +45,7 @@ impl Configuration {
     /// # Errors
     ///
     /// See [`Configuration::find`].
-    pub fn of_run(options: &Options) -> Result<Option<Self>, ConfigError> {
+    pub fn for_run(options: &Options) -> Result<Option<Self>, ConfigError> {
         let here = env::current_dir().unwrap_or_default();
         let stdin = options.stdin_filename.as_ref().map(Path::new);
         let directories = options.paths.iter().map(|path| match path.to_str() {
@@ -116,7 +116,7 @@ impl ConfigError {
         }
     }
 
-    pub(super) fn of_text(file: &Path, error: ReadError) -> Self {
+    pub(super) fn from_text(file: &Path, error: ReadError) -> Self {
         let Some(spot) = error.spot else {
             return Self::Unreadable(file.to_owned(), error);
         };

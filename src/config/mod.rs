@@ -38,6 +38,8 @@ pub use profiles::{Profile, profiles};
 pub use purposes::{DIRECTORY_NAMES, PurposeSettings};
 pub use schema::{reference, schema};
 pub use selection::Selection;
-pub use setting::Setting;
+pub use setting::RuleSetting;
 pub use severities::Severities;
-pub use values::{FailOn, Glob, Level, Namespace, Param, RuleDirectory, Table, Versions, Word};
+pub use values::{
+    ConfiguredLevel, FailOn, Glob, NamespaceName, Param, RuleDirectory, Versions, Word, WordTable,
+};

@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashSet;
 use seaworthy_base::value::near::nearest;
-use seaworthy_engine::{Default, Embedded, Rule, RuleFile};
+use seaworthy_engine::{Activation, Rule, RuleDefinition, RuleFile};
 use seaworthy_rules::has_peer_id;
 
 use super::file::Configuration;
@@ -10,20 +10,20 @@ use super::profiles::{Profile, profiles};
 
 /// Every rule by name.
 #[derive(Clone, Debug)]
-pub(super) struct Names<'r>(Vec<Named<'r>>);
+pub(super) struct RuleNames<'r>(Vec<NamedRule<'r>>);
 
 #[derive(Clone, Copy, Debug)]
-struct Named<'r> {
+struct NamedRule<'r> {
     id: &'r str,
     group: &'r str,
     file: &'r RuleFile,
 }
 
 /// A rule index and a case index. `None` means the rule's violations that have no case.
-pub(super) type Part = (usize, Option<usize>);
+pub(super) type RuleCase = (usize, Option<usize>);
 
 /// Returns the part for a violation. An undeclared case counts as the rule itself.
-pub(super) fn part(rule: usize, rules: &[Rule], case: Option<&str>) -> Part {
+pub(super) fn part(rule: usize, rules: &[Rule], case: Option<&str>) -> RuleCase {
     let cases = &rules[rule].file.cases.0;
     let named = |name: &str| cases.iter().position(|(other, _)| other == name);
     (rule, case.and_then(named))
@@ -53,9 +53,9 @@ pub(super) enum Specificity {
     Case,
 }
 
-impl<'r> Names<'r> {
-    pub(super) fn of_rules(rules: &'r [Rule]) -> Self {
-        let named = |rule: &'r Rule| Named {
+impl<'r> RuleNames<'r> {
+    pub(super) fn from_rules(rules: &'r [Rule]) -> Self {
+        let named = |rule: &'r Rule| NamedRule {
             id: &rule.id,
             group: &rule.group,
             file: &rule.file,
@@ -63,8 +63,8 @@ impl<'r> Names<'r> {
         Self(rules.iter().map(named).collect())
     }
 
-    pub(super) fn of_files(rules: &'r [Embedded]) -> Self {
-        let named = |rule: &'r Embedded| Named {
+    pub(super) fn from_files(rules: &'r [RuleDefinition]) -> Self {
+        let named = |rule: &'r RuleDefinition| NamedRule {
             id: &rule.id,
             group: &rule.group,
             file: &rule.file,
@@ -73,17 +73,17 @@ impl<'r> Names<'r> {
     }
 
     /// Returns the parts that are enabled by default.
-    pub(super) fn default(&self) -> impl Iterator<Item = Part> {
-        let is_on = |&(rule, case): &Part| {
+    pub(super) fn default(&self) -> impl Iterator<Item = RuleCase> {
+        let is_on = |&(rule, case): &RuleCase| {
             let file = self.0[rule].file;
             let of_case = case.and_then(|case| file.cases.0[case].1.default);
-            of_case.unwrap_or(file.default) == Default::On
+            of_case.unwrap_or(file.default) == Activation::On
         };
         self.parts().filter(is_on)
     }
 
     /// Resolves an ID, a case (`id/case`), a group, a profile, `default` or `all`.
-    pub(super) fn find(&self, word: &str) -> Result<Vec<Part>, UnknownWord> {
+    pub(super) fn find(&self, word: &str) -> Result<Vec<RuleCase>, UnknownWord> {
         let (id, case) = split(word);
         let found: Vec<_> = match word {
             ALL => self.parts().collect(),
@@ -106,7 +106,7 @@ impl<'r> Names<'r> {
     }
 
     /// Returns the rules and cases that these files list under `enforce`. Unknown names are reported elsewhere.
-    pub(super) fn enforced(&self, files: &[&Configuration]) -> FxHashSet<Part> {
+    pub(super) fn enforced(&self, files: &[&Configuration]) -> FxHashSet<RuleCase> {
         let selectors = files.iter().flat_map(|file| &file.enforce);
         selectors
             .flat_map(|selector| self.find(&selector.text).unwrap_or_default())
@@ -114,10 +114,10 @@ impl<'r> Names<'r> {
     }
 
     /// Resolves a profile.
-    pub(super) fn profile(&self, word: &str) -> Result<Vec<Part>, UnknownWord> {
+    pub(super) fn profile(&self, word: &str) -> Result<Vec<RuleCase>, UnknownWord> {
         match Profile::named(word) {
             Some(profile) => {
-                let is_in = |&(rule, case): &Part| profile.contains_part(self.file(rule), case);
+                let is_in = |&(rule, case): &RuleCase| profile.contains_part(self.file(rule), case);
                 Ok(self.parts().filter(is_in).collect())
             }
             None => Err(UnknownWord {
@@ -151,7 +151,7 @@ impl<'r> Names<'r> {
         self.0[rule].file
     }
 
-    pub(super) fn parts(&self) -> impl Iterator<Item = Part> {
+    pub(super) fn parts(&self) -> impl Iterator<Item = RuleCase> {
         let rules = self.0.iter().enumerate();
         rules.flat_map(|(index, rule)| {
             let cases = (0..rule.file.cases.0.len()).map(Some);
@@ -185,7 +185,7 @@ fn near_profile(word: &str) -> Option<&'static str> {
     near.or_else(|| names.find(|name| name.starts_with(word)))
 }
 
-impl Named<'_> {
+impl NamedRule<'_> {
     fn is_called(&self, id: &str) -> bool {
         self.id == id
             || self.file.combines.iter().any(|part| part == id)

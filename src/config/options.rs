@@ -200,7 +200,7 @@ pub struct RenderOptions {
     /// The URLs of other repositories, each with its directory below the root.
     pub repositories: Vec<(String, String)>,
     /// How the tools are configured.
-    pub settings: seaworthy_project::render::Settings,
+    pub settings: seaworthy_project::render::RenderSettings,
     /// Whether a release is named, which makes `path` a chart.
     pub has_name: bool,
     /// For a chart: the flags of `helm template`, without the values.

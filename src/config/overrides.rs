@@ -11,22 +11,22 @@ use seaworthy_project::source::Globs;
 use seaworthy_yaml::{Kind, Node};
 use serde_json::{Value, json};
 
-use super::read::{Key, Keyed, Noun, Read, Reader, key, mark};
-use super::setting::Setting;
-use super::values::{Glob, Paths, Table, Word};
-use super::word_index::Condition;
+use super::read::{ConfigReader, KeyDefinition, Keyed, Noun, Read, key, mark};
+use super::setting::RuleSetting;
+use super::values::{Glob, Paths, Word, WordTable};
+use super::word_index::RequiredWords;
 
 /// Conditions and the settings that apply if all of them match. An absent condition matches everything.
 #[derive(Clone, Debug, Default)]
 pub struct Override {
     paths: Paths,
-    kind: Patterns,
-    name: Patterns,
-    namespace: Patterns,
-    labels: Table<Pattern>,
-    container: Patterns,
+    kind: Wildcards,
+    name: Wildcards,
+    namespace: Wildcards,
+    labels: WordTable<Wildcard>,
+    container: Wildcards,
     /// Severities and parameters.
-    pub rules: Table<Setting>,
+    pub rules: WordTable<RuleSetting>,
     /// The findings to suppress.
     pub ignore: Vec<Ignore>,
     files: Globs,
@@ -89,7 +89,7 @@ impl Override {
     }
 
     /// The words in `paths`; `None` if it has no paths.
-    pub(super) fn path_words(&self) -> Option<Condition<'_>> {
+    pub(super) fn path_words(&self) -> Option<RequiredWords<'_>> {
         let globs = self.paths.0.iter().map(|glob| {
             // The text in brackets is optional, and a backslash depends on the system.
             let start = glob
@@ -106,8 +106,8 @@ impl Override {
     }
 
     /// The words in the conditions on [`texts_of`] an object, and in `container`.
-    pub(super) fn object_words(&self) -> Vec<Condition<'_>> {
-        fn words(pattern: &Arc<str>) -> Vec<&str> {
+    pub(super) fn object_words(&self) -> Vec<RequiredWords<'_>> {
+        fn split_words(pattern: &Arc<str>) -> Vec<&str> {
             pattern.split('*').filter(|word| !word.is_empty()).collect()
         }
         let names = [&self.name, &self.namespace, &self.container, &self.kind];
@@ -116,9 +116,9 @@ impl Override {
             .labels
             .0
             .iter()
-            .map(|(_, pattern)| vec![words(&pattern.0)]);
+            .map(|(_, pattern)| vec![split_words(&pattern.0)]);
         names
-            .map(|patterns| patterns.0.iter().map(words).collect())
+            .map(|patterns| patterns.0.iter().map(split_words).collect())
             .chain(labels)
             .collect()
     }
@@ -146,7 +146,7 @@ const PLACES: [&str; 6] = ["paths", "kind", "name", "namespace", "labels", "cont
 impl Keyed for Override {
     const NAME: &'static str = "the override";
 
-    fn keys() -> Vec<Key<Self>> {
+    fn keys() -> Vec<KeyDefinition<Self>> {
         vec![
             key("paths", "The files.", |own| &mut own.paths),
             key("kind", "The kinds of the objects.", |own| &mut own.kind),
@@ -189,7 +189,7 @@ impl Read for Override {
         schema
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         let read = Self::read_keys(node, reader)?;
         if PLACES.iter().all(|place| node.get(place).is_none()) {
             let first = node.entries_written().find_map(Node::key);
@@ -207,7 +207,7 @@ impl Read for Override {
 impl Keyed for Ignore {
     const NAME: &'static str = "the `ignore` entry";
 
-    fn keys() -> Vec<Key<Self>> {
+    fn keys() -> Vec<KeyDefinition<Self>> {
         vec![
             key(
                 "rules",
@@ -242,7 +242,7 @@ impl Read for Ignore {
         Self::schema_of_keys()
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         Self::read_keys(node, reader)
     }
 }
@@ -256,7 +256,7 @@ impl Read for Day {
         json!({"type": "string", "pattern": "^[0-9]{4}-[0-9]{2}-[0-9]{2}$"})
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         let wanted = Self::noun().one;
         let text = reader.string(node, &wanted)?;
         let span = mark(node);
@@ -270,9 +270,9 @@ impl Read for Day {
 
 /// Alternative names with `*` as a wildcard. An empty list matches every name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Patterns(Vec<Arc<str>>);
+struct Wildcards(Vec<Arc<str>>);
 
-impl Patterns {
+impl Wildcards {
     fn matches(&self, name: Option<&str>) -> bool {
         let mut patterns = self.0.iter();
         let holds = |name: &str| patterns.any(|pattern| glob::matches(pattern, name));
@@ -280,7 +280,7 @@ impl Patterns {
     }
 }
 
-impl Read for Patterns {
+impl Read for Wildcards {
     fn noun() -> Noun {
         let one = "a name with `*` as a wildcard, or a list of them";
         Noun::new(one, one)
@@ -291,7 +291,7 @@ impl Read for Patterns {
         json!({"anyOf": [one, {"type": "array", "items": one, "minItems": 1}]})
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         if node.kind() == Kind::Scalar {
             return Some(Self(vec![Arc::read(node, reader)?]));
         }
@@ -307,9 +307,9 @@ impl Read for Patterns {
 
 /// A value with `*` for any run of characters.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Pattern(Arc<str>);
+struct Wildcard(Arc<str>);
 
-impl Read for Pattern {
+impl Read for Wildcard {
     fn noun() -> Noun {
         Noun::new(
             "a value with `*` as a wildcard",
@@ -321,7 +321,7 @@ impl Read for Pattern {
         Arc::<str>::schema()
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         Arc::read(node, reader).map(Self)
     }
 }

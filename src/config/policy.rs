@@ -13,13 +13,13 @@ use seaworthy_model::{Cluster, Object};
 use seaworthy_project::source::absolute;
 
 use super::file::Configuration;
-use super::names::{Names, Part, UnknownWord, part};
+use super::names::{RuleCase, RuleNames, UnknownWord, part};
 use super::options::Options;
 use super::overrides::{Ignore, Override, texts_of};
 use super::purposes::PurposeSettings;
 use super::selection::Selection;
 use super::severities::{Severities, add_levels};
-use super::values::{Level, Word};
+use super::values::{ConfiguredLevel, Word};
 use super::word_index::WordIndex;
 
 /// The selection, severities and overrides for the files below one configuration.
@@ -38,7 +38,7 @@ pub struct Policy {
     by_path: WordIndex,
     /// The overrides that have no `paths`.
     by_object: WordIndex,
-    enforced: FxHashSet<Part>,
+    enforced: FxHashSet<RuleCase>,
     /// The absolute directory of the configuration, if it has a file.
     directory: Option<PathBuf>,
 }
@@ -47,7 +47,7 @@ pub struct Policy {
 #[derive(Clone, Debug)]
 struct ResolvedOverride {
     own: Override,
-    levels: FxHashMap<Part, Level>,
+    levels: FxHashMap<RuleCase, ConfiguredLevel>,
     accepted: Vec<IgnoreEntry>,
 }
 
@@ -73,7 +73,7 @@ pub struct AcceptedWord {
     pub place: ResolvedLocation,
     /// The error, if the selector is unknown.
     pub unknown: Option<UnknownWord>,
-    parts: FxHashSet<Part>,
+    parts: FxHashSet<RuleCase>,
 }
 
 /// A violation with the facts that overrides match on.
@@ -109,7 +109,7 @@ impl Policy {
         configuration: &Configuration,
         options: &Options,
     ) -> Result<Self, UnknownWord> {
-        let names = Names::of_rules(rules);
+        let names = RuleNames::from_rules(rules);
         let (mut overrides, mut purposes) = (Vec::new(), PurposeSettings::default());
         let chain = configuration.chain();
         for (index, file) in chain.iter().enumerate() {
@@ -134,7 +134,10 @@ impl Policy {
         for file in restricted.filter(|file| !file.exclude.is_empty()) {
             let excluded = ResolvedOverride {
                 own: Override::for_paths(&file.exclude, &file.excluded),
-                levels: names.parts().map(|part| (part, Level::Off)).collect(),
+                levels: names
+                    .parts()
+                    .map(|part| (part, ConfiguredLevel::Off))
+                    .collect(),
                 accepted: Vec::new(),
             };
             overrides.push(excluded.without(&enforced));
@@ -256,7 +259,7 @@ impl Policy {
     pub fn enables(&self, rule: usize, rules: &[Rule], about: ViolationContext<'_, '_>) -> bool {
         let case = about.violation.case.as_deref();
         self.selection.enables(rule, rules, case)
-            && self.level(part(rule, rules, case), about) != Some(Level::Off)
+            && self.level(part(rule, rules, case), about) != Some(ConfiguredLevel::Off)
     }
 
     /// Returns the configured severity, or else that of the rule. A case never lowers an enforced rule to `info`.
@@ -268,14 +271,14 @@ impl Policy {
         about: ViolationContext<'_, '_>,
     ) -> Severity {
         let part = part(rule, rules, about.violation.case.as_deref());
-        if let Some(Level::At(severity)) = self.level(part, about) {
+        if let Some(ConfiguredLevel::At(severity)) = self.level(part, about) {
             return severity;
         }
         let severity = self.severities.of(rule, rules, about.violation);
         let file = &rules[rule].file;
         // An opt-in case reports something else, not a milder form of the same problem.
         let is_opt_in = part.1.is_some_and(|case| {
-            file.cases.0[case].1.default == Some(seaworthy_engine::Default::OptIn)
+            file.cases.0[case].1.default == Some(seaworthy_engine::Activation::OptIn)
         });
         let is_lowered = severity == Severity::Info && !self.severities.is_set(part) && !is_opt_in;
         if is_lowered && self.enforced.contains(&part) {
@@ -302,7 +305,7 @@ impl Policy {
     pub fn highest(&self, rule: usize, rules: &[Rule]) -> Severity {
         let of_overrides = self.overrides.iter().flat_map(|scoped| &scoped.levels);
         let set = of_overrides.filter_map(|((own, _), level)| match level {
-            Level::At(severity) if *own == rule => Some(*severity),
+            ConfiguredLevel::At(severity) if *own == rule => Some(*severity),
             _ => None,
         });
         let base = self.severities.highest(rule, rules);
@@ -348,7 +351,7 @@ impl Policy {
         })
     }
 
-    fn level(&self, part: Part, about: ViolationContext<'_, '_>) -> Option<Level> {
+    fn level(&self, part: RuleCase, about: ViolationContext<'_, '_>) -> Option<ConfiguredLevel> {
         let last = self
             .matching(about, |scoped| scoped.levels.contains_key(&part))
             .next_back()?;
@@ -375,7 +378,7 @@ impl Policy {
 
 impl ResolvedOverride {
     fn new(
-        names: &Names<'_>,
+        names: &RuleNames<'_>,
         own: &Override,
         places: &Locator<'_>,
         is_whole: bool,
@@ -392,7 +395,7 @@ impl ResolvedOverride {
         })
     }
 
-    fn without(mut self, enforced: &FxHashSet<Part>) -> Self {
+    fn without(mut self, enforced: &FxHashSet<RuleCase>) -> Self {
         self.levels.retain(|part, _| !enforced.contains(part));
         for selector in self.accepted.iter_mut().flat_map(|entry| &mut entry.words) {
             selector.parts.retain(|part| !enforced.contains(part));
@@ -407,7 +410,7 @@ impl ResolvedOverride {
 }
 
 impl IgnoreEntry {
-    fn new(names: &Names<'_>, ignore: &Ignore, places: &Locator<'_>, is_whole: bool) -> Self {
+    fn new(names: &RuleNames<'_>, ignore: &Ignore, places: &Locator<'_>, is_whole: bool) -> Self {
         let word = |word: &Word| {
             let found = names.find(&word.text);
             AcceptedWord {

@@ -1,7 +1,7 @@
 //! Profiles: named selections, derived from the rule files.
 
 use seaworthy_base::finding::Severity;
-use seaworthy_engine::{Default, RuleFile};
+use seaworthy_engine::{Activation, RuleFile};
 
 /// A selection that has a name.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -106,7 +106,7 @@ impl Profile {
 
     pub(super) fn contains_part(&self, file: &RuleFile, case: Option<usize>) -> bool {
         let own = case.map(|case| &file.cases.0[case].1);
-        let is_on = || own.and_then(|own| own.default).unwrap_or(file.default) == Default::On;
+        let is_on = || own.and_then(|own| own.default).unwrap_or(file.default) == Activation::On;
         let severity = || own.and_then(|own| own.severity).unwrap_or(file.severity);
         let ids = |key| file.peers.get(key).into_iter().flatten();
         if file.profiles.iter().any(|name| name == self.name) {

@@ -9,8 +9,8 @@ use seaworthy_project::source::Globs;
 use seaworthy_yaml::Node;
 use serde_json::{Value, json};
 
-use super::read::{Noun, Read, Reader, suggestion};
-use super::values::{Paths, Table, Word};
+use super::read::{ConfigReader, Noun, Read, suggestion};
+use super::values::{Paths, Word, WordTable};
 
 /// The whole directory names that give files a purpose, unless `directory-names` replaces them.
 pub const DIRECTORY_NAMES: [(Purpose, &[&str]); 5] = [
@@ -89,14 +89,14 @@ impl PurposeSettings {
 
     /// The purpose that `purposes` gives to a file.
     #[must_use]
-    pub fn of_file(&self, file: &Path) -> Option<&FilePurpose> {
+    pub fn purpose_of_file(&self, file: &Path) -> Option<&FilePurpose> {
         let (_, purpose) = self.paths.iter().rfind(|(globs, _)| globs.matches(file))?;
         Some(purpose)
     }
 
     /// The purpose of the files below a directory with this name.
     #[must_use]
-    pub fn of_name(&self, directory: &str) -> Option<Purpose> {
+    pub fn purpose_of_name(&self, directory: &str) -> Option<Purpose> {
         let mut names = self.names.iter();
         let (purpose, _) =
             names.rfind(|(_, names)| names.iter().any(|name| **name == *directory))?;
@@ -125,9 +125,9 @@ impl<V: Read> Read for ByPurpose<V> {
         json!({"type": "object", "properties": serde_json::Map::from_iter(keys), "additionalProperties": false})
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         let mut entries = Vec::new();
-        for (key, value) in Table::<V>::read(node, reader)?.0 {
+        for (key, value) in WordTable::<V>::read(node, reader)?.0 {
             match Purpose::NAMES.iter().find(|(name, _)| *name == key.text) {
                 Some((_, purpose)) => entries.push((*purpose, key, value)),
                 None => {

@@ -18,7 +18,7 @@ pub(super) trait Read: Sized {
     fn schema() -> Value;
 
     /// Reads a node. If it is invalid, records the problem and returns `None`.
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self>;
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self>;
 }
 
 /// The singular and plural description of a type.
@@ -39,7 +39,7 @@ impl Noun {
 }
 
 /// The definition of one key of a mapping.
-pub(super) struct Key<T> {
+pub(super) struct KeyDefinition<T> {
     /// As written in the file.
     pub(super) name: &'static str,
     /// Its documentation: one paragraph of Markdown.
@@ -53,20 +53,20 @@ pub(super) struct Key<T> {
     read: Box<ReadInto<T>>,
 }
 
-type ReadInto<T> = dyn Fn(Node<'_>, &mut Reader<'_>, &mut T);
+type ReadInto<T> = dyn Fn(Node<'_>, &mut ConfigReader<'_>, &mut T);
 
 /// A key whose value goes into a field.
 pub(super) fn key<T: 'static, V: Read + 'static>(
     name: &'static str,
     doc: &'static str,
     field: fn(&mut T) -> &mut V,
-) -> Key<T> {
-    let read = move |node: Node<'_>, reader: &mut Reader<'_>, target: &mut T| {
+) -> KeyDefinition<T> {
+    let read = move |node: Node<'_>, reader: &mut ConfigReader<'_>, target: &mut T| {
         if let Some(value) = V::read(node, reader) {
             *field(target) = value;
         }
     };
-    Key {
+    KeyDefinition {
         name,
         doc,
         required: false,
@@ -76,7 +76,7 @@ pub(super) fn key<T: 'static, V: Read + 'static>(
     }
 }
 
-impl<T> Key<T> {
+impl<T> KeyDefinition<T> {
     /// Makes the key required.
     pub(super) fn required(self) -> Self {
         Self {
@@ -92,10 +92,10 @@ pub(super) trait Keyed: Default {
     const NAME: &'static str;
 
     /// Its keys, in the order in which they are explained.
-    fn keys() -> Vec<Key<Self>>;
+    fn keys() -> Vec<KeyDefinition<Self>>;
 
     /// Reads every key there is. A null is an absent value, unknown keys and missing ones are problems.
-    fn read_keys(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read_keys(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         if node.kind() != Kind::Mapping {
             reader.wrong_type(node, "a mapping");
             return None;
@@ -125,7 +125,7 @@ pub(super) trait Keyed: Default {
     /// The JSON Schema of the mapping.
     fn schema_of_keys() -> Value {
         let keys = Self::keys();
-        let property = |key: &Key<Self>| {
+        let property = |key: &KeyDefinition<Self>| {
             let mut schema = key.schema.clone();
             schema["description"] = key.doc.into();
             (key.name.to_owned(), schema)
@@ -143,7 +143,7 @@ pub(super) trait Keyed: Default {
 }
 
 /// A file being read, and its problems so far.
-pub(super) struct Reader<'t> {
+pub(super) struct ConfigReader<'t> {
     pub(super) places: Locator<'t>,
     /// The file's description in messages.
     pub(super) name: &'static str,
@@ -153,7 +153,7 @@ pub(super) struct Reader<'t> {
     pub(super) problems: Vec<Problem>,
 }
 
-impl<'t> Reader<'t> {
+impl<'t> ConfigReader<'t> {
     pub(super) fn new(places: Locator<'t>) -> Self {
         Self {
             places,
@@ -277,22 +277,22 @@ pub(super) trait Choice: Copy + 'static {
     const WORDS: &'static [(&'static str, Self)];
 }
 
-fn words<T: Choice>() -> impl Iterator<Item = &'static str> + Clone {
+fn choice_words<T: Choice>() -> impl Iterator<Item = &'static str> + Clone {
     T::WORDS.iter().map(|(word, _)| *word)
 }
 
 impl<T: Choice> Read for T {
     fn noun() -> Noun {
-        let one = format!("one of {}", listed(words::<T>()));
+        let one = format!("one of {}", listed(choice_words::<T>()));
         Noun::new(one.clone(), one)
     }
 
     fn schema() -> Value {
-        json!({"enum": words::<T>().collect::<Vec<_>>()})
+        json!({"enum": choice_words::<T>().collect::<Vec<_>>()})
     }
 
     /// As written: Kubernetes reads an `off` without quotes as a boolean.
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         if node.kind() != Kind::Scalar || node.is_null() {
             reader.wrong_type(node, &Self::noun().one);
             return None;
@@ -301,7 +301,7 @@ impl<T: Choice> Read for T {
         let known = T::WORDS.iter().find(|(known, _)| *known == word);
         if known.is_none() {
             let message = format!("`{word}` is not {}", Self::noun().one);
-            let help = suggestion(&word, words::<T>());
+            let help = suggestion(&word, choice_words::<T>());
             reader.problem(mark(node), message).help = help;
         }
         known.map(|(_, value)| *value)
@@ -317,7 +317,7 @@ impl<T: Read> Read for Option<T> {
         T::schema()
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         T::read(node, reader).map(Some)
     }
 }
@@ -332,7 +332,7 @@ impl<T: Read> Read for Vec<T> {
         json!({"type": "array", "items": T::schema()})
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         if node.kind() != Kind::Sequence {
             reader.wrong_type(node, &Self::noun().one);
             return None;
@@ -357,7 +357,7 @@ impl Read for bool {
         json!({"type": "boolean"})
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         let value = node.as_bool();
         if value.is_none() {
             reader.wrong_type(node, "a boolean");
@@ -375,7 +375,7 @@ impl Read for u32 {
         json!({"type": "integer", "minimum": 1, "maximum": u32::MAX})
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         let Some(number) = node.as_f64() else {
             reader.wrong_type(node, "a number");
             return None;
@@ -399,7 +399,7 @@ impl Read for Arc<str> {
         json!({"type": "string", "minLength": 1})
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         reader.string(node, "a string").map(Self::from)
     }
 }

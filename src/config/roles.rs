@@ -4,7 +4,7 @@ use seaworthy_model::{CustomRole, WorkloadRole};
 use seaworthy_yaml::{Kind, Node};
 use serde_json::{Value, json};
 
-use super::read::{Noun, Read, Reader, suggestion};
+use super::read::{ConfigReader, Noun, Read, suggestion};
 
 /// The configured roles, in file order.
 #[derive(Clone, Debug, Default)]
@@ -25,7 +25,7 @@ impl Read for Roles {
         json!({"type": "object", "properties": roles, "additionalProperties": false})
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         if node.kind() != Kind::Mapping {
             reader.wrong_type(node, &Self::noun().one);
             return None;
@@ -64,7 +64,7 @@ impl Read for RoleMarker {
         json!({"type": "string", "minLength": 1})
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         let text = reader.string(node, &Self::noun().one)?;
         Some(Self(text.into_owned()))
     }

@@ -4,15 +4,15 @@ use rustc_hash::FxHashSet;
 use seaworthy_engine::Rule;
 
 use super::file::Configuration;
-use super::names::{ALL, Names, Part, Specificity, UnknownWord, part};
+use super::names::{ALL, RuleCase, RuleNames, Specificity, UnknownWord, part};
 use super::options::Options;
 use super::severities::levels;
-use super::values::{Level, Word};
+use super::values::{ConfiguredLevel, Word};
 
 /// Which rules run, and which of their cases.
 #[derive(Clone, Debug, Default)]
 pub struct Selection {
-    chosen: FxHashSet<Part>,
+    chosen: FxHashSet<RuleCase>,
     is_all: bool,
 }
 
@@ -24,7 +24,7 @@ impl Selection {
     #[must_use]
     pub fn default_of(rules: &[Rule]) -> Self {
         Self {
-            chosen: Names::of_rules(rules).default().collect(),
+            chosen: RuleNames::from_rules(rules).default().collect(),
             is_all: false,
         }
     }
@@ -64,14 +64,17 @@ impl Selection {
         select: &[String],
         ignore: &[String],
     ) -> Result<Self, UnknownWord> {
-        let names = &Names::of_rules(rules);
+        let names = &RuleNames::from_rules(rules);
         let (profiles, wanted) = if profile.is_empty() && select.is_empty() {
             let (profile, select) = file.selected();
             (texts(profile), texts(select))
         } else {
-            (words(profile).collect(), words(select).collect())
+            (
+                split_words(profile).collect(),
+                split_words(select).collect(),
+            )
         };
-        let mut chosen: FxHashSet<Part> = if profiles.is_empty() && wanted.is_empty() {
+        let mut chosen: FxHashSet<RuleCase> = if profiles.is_empty() && wanted.is_empty() {
             names.default().collect()
         } else {
             parts(names, wanted.iter().copied())?.collect()
@@ -88,13 +91,13 @@ impl Selection {
         let ignored = file.chain().into_iter().flat_map(|file| &file.ignore);
         let ignored = parts(names, ignored.map(|word| &*word.text))?;
         let levels = levels(names, file)?.into_iter();
-        let off = levels.filter(|(_, level)| *level == Level::Off);
+        let off = levels.filter(|(_, level)| *level == ConfiguredLevel::Off);
         for part in ignored.chain(off.map(|(part, _)| part)) {
             chosen.remove(&part);
         }
-        let exact = words(select).filter(|word| names.reach(word) >= Specificity::Rule);
+        let exact = split_words(select).filter(|word| names.reach(word) >= Specificity::Rule);
         chosen.extend(parts(names, exact)?);
-        for part in parts(names, words(ignore))? {
+        for part in parts(names, split_words(ignore))? {
             chosen.remove(&part);
         }
         chosen.extend(names.enforced(&file.chain()));
@@ -117,7 +120,7 @@ impl Selection {
     }
 
     /// Disables the parts that fail a test.
-    pub(super) fn retain(&mut self, is_kept: impl Fn(&Part) -> bool) {
+    pub(super) fn retain(&mut self, is_kept: impl Fn(&RuleCase) -> bool) {
         self.chosen.retain(is_kept);
     }
 
@@ -148,15 +151,15 @@ fn texts(words: &[Word]) -> Vec<&str> {
     words.iter().map(|word| &*word.text).collect()
 }
 
-fn words(words: &[String]) -> impl Iterator<Item = &str> {
+fn split_words(words: &[String]) -> impl Iterator<Item = &str> {
     words.iter().map(String::as_str)
 }
 
 /// Resolves selectors.
 fn parts<'w>(
-    names: &Names<'_>,
+    names: &RuleNames<'_>,
     words: impl Iterator<Item = &'w str>,
-) -> Result<impl Iterator<Item = Part>, UnknownWord> {
+) -> Result<impl Iterator<Item = RuleCase>, UnknownWord> {
     let parts: Result<Vec<_>, _> = words.map(|word| names.find(word)).collect();
     Ok(parts?.into_iter().flatten())
 }

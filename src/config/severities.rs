@@ -5,14 +5,14 @@ use seaworthy_base::finding::{Severity, Violation};
 use seaworthy_engine::Rule;
 
 use super::file::Configuration;
-use super::names::{Names, Part, UnknownWord, part};
-use super::setting::Setting;
-use super::values::{Level, Table};
+use super::names::{RuleCase, RuleNames, UnknownWord, part};
+use super::setting::RuleSetting;
+use super::values::{ConfiguredLevel, WordTable};
 
 /// The severities that the user has set, by rule and case.
 #[derive(Clone, Debug, Default)]
 pub struct Severities {
-    set: FxHashMap<Part, Severity>,
+    set: FxHashMap<RuleCase, Severity>,
 }
 
 impl Severities {
@@ -22,10 +22,10 @@ impl Severities {
     ///
     /// When a selector is unknown. [`Configuration::apply`] reports it first, with its location.
     pub fn new(rules: &[Rule], configuration: &Configuration) -> Result<Self, UnknownWord> {
-        let levels = levels(&Names::of_rules(rules), configuration)?.into_iter();
+        let levels = levels(&RuleNames::from_rules(rules), configuration)?.into_iter();
         let set = levels.filter_map(|(part, level)| match level {
-            Level::At(severity) => Some((part, severity)),
-            Level::Off => None,
+            ConfiguredLevel::At(severity) => Some((part, severity)),
+            ConfiguredLevel::Off => None,
         });
         Ok(Self { set: set.collect() })
     }
@@ -39,7 +39,7 @@ impl Severities {
     }
 
     /// Whether the user has set a severity.
-    pub(super) fn is_set(&self, part: Part) -> bool {
+    pub(super) fn is_set(&self, part: RuleCase) -> bool {
         self.set.contains_key(&part)
     }
 
@@ -60,9 +60,9 @@ impl Severities {
 
 /// Returns the configured level of each part. A file takes precedence over the files that it extends, except for enforced rules.
 pub(super) fn levels(
-    names: &Names<'_>,
+    names: &RuleNames<'_>,
     file: &Configuration,
-) -> Result<FxHashMap<Part, Level>, UnknownWord> {
+) -> Result<FxHashMap<RuleCase, ConfiguredLevel>, UnknownWord> {
     let mut levels = FxHashMap::default();
     let chain = file.chain();
     for (index, file) in chain.iter().enumerate() {
@@ -75,9 +75,9 @@ pub(super) fn levels(
 
 /// Adds the levels of a table. The most specific selector wins; among equals, the last one.
 pub(super) fn add_levels(
-    names: &Names<'_>,
-    table: &Table<Setting>,
-    levels: &mut FxHashMap<Part, Level>,
+    names: &RuleNames<'_>,
+    table: &WordTable<RuleSetting>,
+    levels: &mut FxHashMap<RuleCase, ConfiguredLevel>,
 ) -> Result<(), UnknownWord> {
     let entries = table.0.iter();
     let mut entries: Vec<_> = entries

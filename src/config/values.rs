@@ -11,7 +11,7 @@ use seaworthy_project::source::Globs;
 use seaworthy_yaml::{Kind, Node, Scalar};
 use serde_json::{Value, json};
 
-use super::read::{Choice, Noun, Read, Reader, mark};
+use super::read::{Choice, ConfigReader, Noun, Read, mark};
 
 /// A string with its location, such as a rule ID or a path.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,7 +31,7 @@ impl Read for Word {
         json!({"type": "string", "minLength": 1})
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         let text = reader.string(node, "a name")?.into_owned();
         let span = mark(node);
         Some(Self { text, span })
@@ -40,15 +40,15 @@ impl Read for Word {
 
 /// A mapping whose keys are words, in the order written.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Table<V>(pub Vec<(Word, V)>);
+pub struct WordTable<V>(pub Vec<(Word, V)>);
 
-impl<V> Default for Table<V> {
+impl<V> Default for WordTable<V> {
     fn default() -> Self {
         Self(Vec::new())
     }
 }
 
-impl<V: Read> Read for Table<V> {
+impl<V: Read> Read for WordTable<V> {
     fn noun() -> Noun {
         let Noun { many, .. } = V::noun();
         Noun::new(
@@ -61,7 +61,7 @@ impl<V: Read> Read for Table<V> {
         json!({"type": "object", "additionalProperties": V::schema()})
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         if node.kind() != Kind::Mapping {
             reader.wrong_type(node, &Self::noun().one);
             return None;
@@ -79,14 +79,14 @@ impl<V: Read> Read for Table<V> {
 
 /// A severity, or `off`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Level {
+pub enum ConfiguredLevel {
     /// The rule does not run.
     Off,
     /// Every finding of it has this severity.
     At(Severity),
 }
 
-impl Choice for Level {
+impl Choice for ConfiguredLevel {
     const WORDS: &'static [(&'static str, Self)] = &[
         ("error", Self::At(Severity::Error)),
         ("warning", Self::At(Severity::Warning)),
@@ -142,7 +142,7 @@ impl Read for Glob {
         json!({"type": "string", "minLength": 1, "not": {"pattern": r"^(!|/|(\./)*\.\.(/|$))"}})
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         let glob = reader.string(node, "a glob")?.into_owned();
         match fault(&glob) {
             None => Some(Self(glob)),
@@ -167,7 +167,7 @@ impl Read for RuleDirectory {
         Word::schema()
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         let text = reader.string(node, "a directory")?.into_owned();
         let span = mark(node);
         Some(Self(Word { text, span }))
@@ -189,7 +189,7 @@ impl Read for Paths {
         schema
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         let globs = Vec::read(node, reader)?;
         if node.is_empty() {
             let key = node.key_text().unwrap_or_default();
@@ -257,7 +257,7 @@ impl Read for Versions {
     }
 
     /// As written, so that `1.30` without quotes is not 1.3.
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         let mut versions = Self::default();
         let list = node.items();
         let single = (node.kind() != Kind::Sequence).then_some(node);
@@ -289,7 +289,7 @@ impl Read for External {
         json!({"type": "string", "pattern": r"^(\*|[A-Z][A-Za-z0-9]*)(/[^/]+){1,2}$"})
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         let text = reader.string(node, &Self::noun().one)?;
         let parts: Vec<_> = text.split('/').collect();
         let (kind, namespace, name) = match parts[..] {
@@ -319,9 +319,9 @@ fn is_kind(kind: &str) -> bool {
 
 /// The name of a namespace (RFC 1123 label).
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Namespace(pub Arc<str>);
+pub struct NamespaceName(pub Arc<str>);
 
-impl Read for Namespace {
+impl Read for NamespaceName {
     fn noun() -> Noun {
         Noun::new("a namespace", "namespaces")
     }
@@ -330,7 +330,7 @@ impl Read for Namespace {
         json!({"type": "string", "pattern": "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$"})
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         let text = reader.string(node, "a namespace")?;
         let is_inner = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
         let is_label = text.len() <= 63 && text.chars().all(is_inner);
@@ -362,7 +362,7 @@ impl Read for Param {
         json!({})
     }
 
-    fn read(node: Node<'_>, _: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, _: &mut ConfigReader<'_>) -> Option<Self> {
         let value = json_of(node);
         let span = mark(node);
         Some(Self { value, span })
@@ -397,7 +397,7 @@ impl Read for Extends {
         json!({"anyOf": [one, {"type": "array", "items": one}]})
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         let words = if node.kind() == Kind::Sequence {
             Vec::read(node, reader)?
         } else {

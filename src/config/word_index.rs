@@ -4,7 +4,7 @@ use aho_corasick::AhoCorasick;
 use rustc_hash::FxHashMap;
 
 /// A condition: for each of its patterns, the words that every matching text contains.
-pub(super) type Condition<'w> = Vec<Vec<&'w str>>;
+pub(super) type RequiredWords<'w> = Vec<Vec<&'w str>>;
 
 /// Entries by a word that a text must contain to match them.
 #[derive(Clone, Debug, Default)]
@@ -18,7 +18,7 @@ pub(super) struct WordIndex {
 
 impl WordIndex {
     /// Indexes each entry by the rarest words of one of its conditions. All conditions of an entry must be true for it to match.
-    pub(super) fn new(entries: &[(usize, Vec<Condition<'_>>)]) -> Self {
+    pub(super) fn new(entries: &[(usize, Vec<RequiredWords<'_>>)]) -> Self {
         let mut counts: FxHashMap<&str, usize> = FxHashMap::default();
         let conditions = entries.iter().flat_map(|(_, conditions)| conditions);
         for word in conditions.flatten().flatten() {

@@ -3,7 +3,7 @@
 use seaworthy_yaml::Node;
 
 use super::peer::Peer;
-use super::{File, Imported, Word, pattern, strings};
+use super::{Imported, ImportedFile, NotedValue, pattern, strings};
 
 /// Frameworks with manifests in them.
 const FRAMEWORKS: [&str; 4] = ["all", "kubernetes", "helm", "kustomize"];
@@ -17,12 +17,12 @@ const WRITING: [&str; 6] = [
     "repo-id",
 ];
 
-pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
+pub(super) fn read(file: &ImportedFile<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
     let has = |key: &str| root.get(key).or(root.get(&key.replace('-', "_"))).is_some();
     if !has("hard-fail-on") {
         let note = "checkov fails on every finding".to_owned();
         into.rules.push((
-            Word {
+            NotedValue {
                 text: "checkov".to_owned(),
                 note,
             },
@@ -79,14 +79,20 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
     }
 }
 
-fn selected(file: &File<'_>, peer: &Peer<'_>, id: &str, node: Node<'_>, into: &mut Imported) {
+fn selected(
+    file: &ImportedFile<'_>,
+    peer: &Peer<'_>,
+    id: &str,
+    node: Node<'_>,
+    into: &mut Imported,
+) {
     for rule in peer.rules_of(id) {
         into.select(&rule.id, id);
     }
     unknown(file, peer, id, node, into);
 }
 
-fn skipped(file: &File<'_>, peer: &Peer<'_>, list: Node<'_>, into: &mut Imported) {
+fn skipped(file: &ImportedFile<'_>, peer: &Peer<'_>, list: Node<'_>, into: &mut Imported) {
     let list = strings(Some(list));
     let ids: Vec<String> = list.iter().map(|(id, _)| id.clone()).collect();
     for (id, node) in list {
@@ -98,7 +104,7 @@ fn skipped(file: &File<'_>, peer: &Peer<'_>, list: Node<'_>, into: &mut Imported
 }
 
 fn level(
-    file: &File<'_>,
+    file: &ImportedFile<'_>,
     peer: &Peer<'_>,
     (id, node): (&str, Node<'_>),
     level: &'static str,
@@ -110,7 +116,13 @@ fn level(
     unknown(file, peer, id, node, into);
 }
 
-fn unknown(file: &File<'_>, peer: &Peer<'_>, id: &str, node: Node<'_>, into: &mut Imported) {
+fn unknown(
+    file: &ImportedFile<'_>,
+    peer: &Peer<'_>,
+    id: &str,
+    node: Node<'_>,
+    into: &mut Imported,
+) {
     let severities = ["LOW", "MEDIUM", "HIGH", "CRITICAL"];
     let is_elsewhere = id.starts_with("CKV") && !id.contains("K8S");
     if severities

@@ -3,9 +3,9 @@
 use seaworthy_yaml::Node;
 
 use super::peer::Peer;
-use super::{File, Imported, strings};
+use super::{Imported, ImportedFile, strings};
 
-pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
+pub(super) fn read(file: &ImportedFile<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
     let checks = root.get("checks");
     let list = |key| strings(checks.and_then(|checks| checks.get(key)));
     let is_set = |key| checks.and_then(|checks| checks.get(key)?.as_bool()) == Some(true);
@@ -16,7 +16,7 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
     }
     let exclude = list("exclude");
     let is_excluded = |id: &str| {
-        let mut excluded = exclude.iter().flat_map(|(id, _)| peer.words(id));
+        let mut excluded = exclude.iter().flat_map(|(id, _)| peer.rule_ids(id));
         excluded.any(|own| own == id)
     };
     if all {

@@ -2,7 +2,7 @@
 
 use seaworthy_base::value::version;
 
-use super::{Imported, ImportedOverride, Word, pattern};
+use super::{Imported, ImportedOverride, NotedValue, pattern};
 
 /// Flags that are followed by a value.
 const WITH_VALUE: [&str; 9] = [
@@ -20,7 +20,7 @@ const WITH_VALUE: [&str; 9] = [
 pub(super) fn read(flags: &str, into: &mut Imported) {
     into.select("schema", "the checks of kubeconform");
     let (mut is_strict, mut ignores_missing) = (false, false);
-    let words = words(flags);
+    let words = split_arguments(flags);
     let mut words = words.iter().map(String::as_str);
     while let Some(word) = words.next() {
         let Some(flag) = word
@@ -54,7 +54,7 @@ pub(super) fn read(flags: &str, into: &mut Imported) {
             "api-version-removed",
             "kubeconform has no schema for a removed API",
         );
-        let word = Word {
+        let word = NotedValue {
             text: "schema-not-found".to_owned(),
             note: "without -ignore-missing-schemas".to_owned(),
         };
@@ -109,7 +109,7 @@ fn with_value(flag: &str, value: &str, into: &mut Imported) {
 }
 
 /// Splits a line into arguments, as a shell does.
-fn words(line: &str) -> Vec<String> {
+fn split_arguments(line: &str) -> Vec<String> {
     let (mut words, mut word, mut quote) = (Vec::new(), None::<String>, None);
     let mut chars = line.chars();
     while let Some(c) = chars.next() {

@@ -3,9 +3,9 @@
 use seaworthy_yaml::Node;
 
 use super::peer::Peer;
-use super::{File, Imported, ImportedOverride, pattern};
+use super::{Imported, ImportedFile, ImportedOverride, pattern};
 
-pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
+pub(super) fn read(file: &ImportedFile<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
     for exception in root.items() {
         let accepted = controls(file, exception, peer, into);
         if accepted.is_empty() {
@@ -29,7 +29,7 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
 
 /// Returns the rules that match the controls of an exception.
 fn controls(
-    file: &File<'_>,
+    file: &ImportedFile<'_>,
     exception: Node<'_>,
     peer: &Peer<'_>,
     into: &mut Imported,
@@ -38,7 +38,7 @@ fn controls(
     for policy in exception.items_at("posturePolicies") {
         match policy.text_at("controlID") {
             Some(id) => {
-                accepted.extend(peer.words(&id));
+                accepted.extend(peer.rule_ids(&id));
                 into.unknown(file, policy, peer, &id);
             }
             None => into.leave(
@@ -52,7 +52,11 @@ fn controls(
 }
 
 /// Converts the conditions of an exception, if possible.
-fn place(file: &File<'_>, attributes: Node<'_>, into: &mut Imported) -> Option<ImportedOverride> {
+fn place(
+    file: &ImportedFile<'_>,
+    attributes: Node<'_>,
+    into: &mut Imported,
+) -> Option<ImportedOverride> {
     let mut exception = ImportedOverride::default();
     for attribute in attributes.entries() {
         let (key, value) = (attribute.key_text()?, attribute.text());

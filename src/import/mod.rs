@@ -10,7 +10,7 @@ mod polaris;
 mod trivy;
 mod write;
 
-use seaworthy_engine::{Default, Embedded};
+use seaworthy_engine::{Activation, RuleDefinition};
 use seaworthy_yaml::{Node, Tree};
 
 use peer::Peer;
@@ -20,10 +20,10 @@ use peer::Peer;
 pub struct Imported {
     /// The files and flags it comes from.
     from: Vec<String>,
-    select: Vec<Word>,
-    ignore: Vec<Word>,
-    rules: Vec<(Word, &'static str)>,
-    exclude: Vec<Word>,
+    select: Vec<NotedValue>,
+    ignore: Vec<NotedValue>,
+    rules: Vec<(NotedValue, &'static str)>,
+    exclude: Vec<NotedValue>,
     overrides: Vec<ImportedOverride>,
     kubernetes: Option<String>,
     fail_on: Option<&'static str>,
@@ -33,7 +33,7 @@ pub struct Imported {
 
 /// A value for the new file, with a note about its source.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Word {
+struct NotedValue {
     text: String,
     note: String,
 }
@@ -53,7 +53,7 @@ struct ImportedOverride {
 }
 
 /// A file that is being read.
-struct File<'t> {
+struct ImportedFile<'t> {
     name: &'t str,
     text: &'t str,
 }
@@ -64,9 +64,9 @@ impl Imported {
     /// # Errors
     ///
     /// When the linter is unknown or the file does not parse.
-    pub fn add(&mut self, name: &str, text: &str, rules: &[Embedded]) -> Result<(), String> {
+    pub fn add(&mut self, name: &str, text: &str, rules: &[RuleDefinition]) -> Result<(), String> {
         self.from.push(format!("`{name}`"));
-        let file = File { name, text };
+        let file = ImportedFile { name, text };
         let base = name.rsplit('/').next().unwrap_or(name);
         let is_yaml = base.ends_with(".yaml") || base.ends_with(".yml");
         if base.contains("trivyignore") && !is_yaml {
@@ -120,7 +120,7 @@ impl Imported {
         self.select(selector, note);
         let note = if note == selector { "" } else { note };
         self.rules.push((
-            Word {
+            NotedValue {
                 text: selector.to_owned(),
                 note: note.to_owned(),
             },
@@ -137,7 +137,7 @@ impl Imported {
     }
 
     /// Records an ID that no rule matches.
-    fn unknown(&mut self, file: &File<'_>, at: Node<'_>, peer: &Peer<'_>, id: &str) {
+    fn unknown(&mut self, file: &ImportedFile<'_>, at: Node<'_>, peer: &Peer<'_>, id: &str) {
         if peer.rules_of(id).is_empty() {
             let words = format!("no rule matches the {} check `{id}`", peer.name);
             self.leave(file, at, &words);
@@ -145,23 +145,23 @@ impl Imported {
     }
 
     /// Sets the severity of a rule, and selects it if it is opt-in.
-    fn level(&mut self, rule: &Embedded, note: String, level: &'static str) {
-        if level != "off" && rule.file.default == Default::OptIn {
+    fn level(&mut self, rule: &RuleDefinition, note: String, level: &'static str) {
+        if level != "off" && rule.file.default == Activation::OptIn {
             self.select("default", "");
             self.select(&rule.id, &note);
         }
         let text = rule.id.clone();
-        self.rules.push((Word { text, note }, level));
+        self.rules.push((NotedValue { text, note }, level));
     }
 
-    fn leave(&mut self, file: &File<'_>, at: Node<'_>, words: &str) {
+    fn leave(&mut self, file: &ImportedFile<'_>, at: Node<'_>, words: &str) {
         let line = file.line(at.key().unwrap_or(at).span().start);
         self.left.push(format!("{}:{line}: {words}", file.name));
     }
 }
 
 /// Adds a value, or extends the note of an existing one.
-fn add(words: &mut Vec<Word>, text: &str, note: &str) {
+fn add(words: &mut Vec<NotedValue>, text: &str, note: &str) {
     let note = if note == text { "" } else { note };
     match words.iter_mut().find(|word| word.text == text) {
         // The first source had the same name and needed no note.
@@ -172,14 +172,14 @@ fn add(words: &mut Vec<Word>, text: &str, note: &str) {
             word.note = format!("{}, {note}", word.note);
         }
         Some(_) => {}
-        None => words.push(Word {
+        None => words.push(NotedValue {
             text: text.to_owned(),
             note: note.to_owned(),
         }),
     }
 }
 
-impl File<'_> {
+impl ImportedFile<'_> {
     /// The line of a byte, from 1.
     fn line(&self, byte: u32) -> usize {
         let before = self

@@ -1,21 +1,21 @@
 //! Maps another linter's check IDs to rules.
 
 use seaworthy_base::value::glob;
-use seaworthy_engine::Embedded;
+use seaworthy_engine::RuleDefinition;
 
 /// Another linter, as rules name it.
 pub(super) struct Peer<'r> {
     pub(super) name: &'static str,
-    rules: &'r [Embedded],
+    rules: &'r [RuleDefinition],
 }
 
 impl<'r> Peer<'r> {
-    pub(super) fn new(name: &'static str, rules: &'r [Embedded]) -> Self {
+    pub(super) fn new(name: &'static str, rules: &'r [RuleDefinition]) -> Self {
         Self { name, rules }
     }
 
     /// Returns the rules that match a check ID. The ID can use `*` as a wildcard.
-    pub(super) fn rules_of(&self, id: &str) -> Vec<&'r Embedded> {
+    pub(super) fn rules_of(&self, id: &str) -> Vec<&'r RuleDefinition> {
         let asks = |own: &String| {
             let (own, id) = (own.to_ascii_lowercase(), id.to_ascii_lowercase());
             glob::matches(&id, &own)
@@ -32,13 +32,13 @@ impl<'r> Peer<'r> {
     }
 
     /// Returns the IDs of those rules.
-    pub(super) fn words(&self, id: &str) -> Vec<String> {
+    pub(super) fn rule_ids(&self, id: &str) -> Vec<String> {
         let rules = self.rules_of(id).into_iter();
         rules.map(|rule| rule.id.clone()).collect()
     }
 
     /// Returns a note with the source ID and the other checks that the rule also covers.
-    pub(super) fn note(&self, rule: &Embedded, id: &str, listed: &[String]) -> String {
+    pub(super) fn note(&self, rule: &RuleDefinition, id: &str, listed: &[String]) -> String {
         let ids = rule.file.peers.get(self.name).into_iter().flatten();
         let is_new = |own: &&String| {
             let mut all = listed.iter().map(String::as_str).chain([id]);
@@ -55,7 +55,7 @@ impl<'r> Peer<'r> {
     }
 
     /// Returns every rule that matches a check of the linter.
-    pub(super) fn all(&self) -> impl Iterator<Item = &'r Embedded> {
+    pub(super) fn all(&self) -> impl Iterator<Item = &'r RuleDefinition> {
         self.rules
             .iter()
             .filter(|rule| rule.file.peers.contains_key(self.name))

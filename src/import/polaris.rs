@@ -4,9 +4,9 @@
 use seaworthy_yaml::Node;
 
 use super::peer::Peer;
-use super::{File, Imported, ImportedOverride, strings};
+use super::{Imported, ImportedFile, ImportedOverride, strings};
 
-pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
+pub(super) fn read(file: &ImportedFile<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
     for check in root.entries_at("checks") {
         let id = check.key_text().unwrap_or_default();
         let level = match &*check.text() {
@@ -43,7 +43,7 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
 }
 
 /// Converts an exemption. Polaris matches controller and container names by prefix.
-fn exempt(file: &File<'_>, exemption: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
+fn exempt(file: &ImportedFile<'_>, exemption: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
     let list = |key: &str| strings(exemption.get(key));
     let beginnings = |key: &str| {
         let names = list(key).into_iter();
@@ -64,7 +64,7 @@ fn exempt(file: &File<'_>, exemption: Node<'_>, peer: &Peer<'_>, into: &mut Impo
         .collect();
     let mut accepted = Vec::new();
     for (id, node) in list("rules") {
-        accepted.extend(peer.words(&id));
+        accepted.extend(peer.rule_ids(&id));
         into.unknown(file, node, peer, &id);
     }
     if exemption.get("rules").is_none_or(Node::is_empty) {

@@ -5,13 +5,13 @@ use seaworthy_rules::canonical_peer_id;
 use seaworthy_yaml::Node;
 
 use super::peer::Peer;
-use super::{File, Imported, ImportedOverride, strings};
+use super::{Imported, ImportedFile, ImportedOverride, strings};
 
 /// An ignore file does not say how Trivy was called, so the import assumes the strictest gate.
 const GATE: &str = "as with `trivy config --exit-code 1`; remove this line for a milder gate";
 
 /// Reads one ID per line, with an optional `exp:2030-12-31`. A comment above is the reason.
-pub(super) fn lines(file: &File<'_>, peer: &Peer<'_>, into: &mut Imported) {
+pub(super) fn lines(file: &ImportedFile<'_>, peer: &Peer<'_>, into: &mut Imported) {
     into.gate("trivy", GATE);
     let mut why = String::new();
     for (number, line) in file.text.lines().enumerate() {
@@ -26,7 +26,7 @@ pub(super) fn lines(file: &File<'_>, peer: &Peer<'_>, into: &mut Imported) {
         let own = comment.trim();
         let reason = if own.is_empty() { &why } else { own };
         let at = format!("{}:{}", file.name, number + 1);
-        let accepted = peer.words(&canonical_peer_id(id));
+        let accepted = peer.rule_ids(&canonical_peer_id(id));
         if accepted.is_empty() {
             into.left.push(format!("{at}: {}", not_here(id)));
             continue;
@@ -35,12 +35,12 @@ pub(super) fn lines(file: &File<'_>, peer: &Peer<'_>, into: &mut Imported) {
     }
 }
 
-pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
+pub(super) fn read(file: &ImportedFile<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
     into.gate("trivy", GATE);
     for entry in root.items_at("misconfigurations") {
         let text = |key: &str| entry.get(key).map(Node::text).unwrap_or_default();
         let id = text("id");
-        let accepted = peer.words(&canonical_peer_id(&id));
+        let accepted = peer.rule_ids(&canonical_peer_id(&id));
         if accepted.is_empty() {
             into.leave(file, entry, &not_here(&id));
             continue;
@@ -76,7 +76,7 @@ impl Imported {
         paths: Vec<String>,
         reason: &str,
         until: Option<&str>,
-        file: &File<'_>,
+        file: &ImportedFile<'_>,
     ) {
         let day = until.map(|until| until.get(..10).unwrap_or(until));
         if let Some(day) = day.filter(|day| Date::parse(day).is_none()) {

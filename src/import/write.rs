@@ -4,7 +4,7 @@ use std::fmt;
 
 use seaworthy_report::{schema_comment, visible};
 
-use super::{Imported, ImportedOverride, Word};
+use super::{Imported, ImportedOverride, NotedValue};
 
 impl fmt::Display for Imported {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -41,7 +41,7 @@ impl Imported {
     fn write_rules(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         const LEVELS: [&str; 3] = ["off", "warning", "error"];
         let height = |level: &str| LEVELS.iter().position(|own| *own == level);
-        let mut rules: Vec<(&Word, &str)> = Vec::new();
+        let mut rules: Vec<(&NotedValue, &str)> = Vec::new();
         for (word, level) in &self.rules {
             match rules.iter_mut().find(|(own, _)| own.text == word.text) {
                 Some(own) if height(level) > height(own.1) => *own = (word, level),
@@ -52,19 +52,19 @@ impl Imported {
         if !rules.is_empty() {
             writeln!(out, "rules:")?;
         }
-        for (Word { text, note }, level) in rules {
+        for (NotedValue { text, note }, level) in rules {
             writeln!(out, "  {}: {level}{}", quoted(text), comment(note))?;
         }
         Ok(())
     }
 }
 
-fn list(out: &mut fmt::Formatter<'_>, key: &str, words: &[Word]) -> fmt::Result {
+fn list(out: &mut fmt::Formatter<'_>, key: &str, words: &[NotedValue]) -> fmt::Result {
     if words.is_empty() || words.len() == 1 && words.iter().all(|word| word.text == "default") {
         return Ok(());
     }
     writeln!(out, "{key}:")?;
-    for Word { text, note } in words {
+    for NotedValue { text, note } in words {
         writeln!(out, "  - {}{}", quoted(text), comment(note))?;
     }
     Ok(())

@@ -1,6 +1,8 @@
 //! Decides which violations in a rendered chart concern its author, and which its user.
 
-use seaworthy_base::finding::{Class, Concern, FilePurpose, Label, Purpose, Severity, Violation};
+use seaworthy_base::finding::{
+    Concern, FilePurpose, Label, Purpose, RuleClass, Severity, Violation,
+};
 use seaworthy_base::span::{Location, OriginRole, Span};
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::{Rule, RuleViolation, violation_at};
@@ -92,7 +94,7 @@ pub(super) fn purpose(
 ) -> Option<FilePurpose> {
     let (text, chart) = chart_at(map, violation)?;
     let at = |purpose, because, location: Location| {
-        let before = text.written(Location {
+        let before = text.text_at(Location {
             span: Span {
                 start: 0,
                 end: location.span.start,
@@ -149,7 +151,7 @@ pub(super) fn purpose(
     } else {
         // A test cluster need not be fit for production, but a template that does not work is broken for every user.
         let values = chart.values_file.as_ref().filter(|_| chart.is_authors)?;
-        (rule.file.concern() == Concern::Fitness || text.path(first) == Some(values))
+        (rule.file.concern() == Concern::Readiness || text.path(first) == Some(values))
             .then_some(())?;
         Some(FilePurpose::new(
             Purpose::Sample,
@@ -177,7 +179,7 @@ fn was_dependency(text: &MappedText<'_>, purposes: &Purposes<'_>, location: Loca
     let archive = path
         .find(".tgz/")
         .map_or(path, |at| &path[..at + ".tgz".len()]);
-    purposes.was_there(archive, entry.map_or("", |entry| text.written(entry)))
+    purposes.was_there(archive, entry.map_or("", |entry| text.text_at(entry)))
 }
 
 /// Whether the container of a violation has neither requests nor limits.
@@ -202,14 +204,14 @@ fn awaits_value(
     violation: &Violation,
     node: Option<Node<'_>>,
 ) -> bool {
-    let is_about_value = matches!(rule.file.class, Some(Class::Value | Class::Name));
+    let is_about_value = matches!(rule.file.class, Some(RuleClass::Value | RuleClass::Name));
     let has_own_values =
         chart.is_authors || text.part.starts_at_chart && text.part.unit.owner.is_some();
     let default = text
         .links(violation.location.span)
         .first()
         .filter(|link| link.role == OriginRole::Value)
-        .map(|link| text.written(link.location));
+        .map(|link| text.text_at(link.location));
     let is_blank = default
         .is_some_and(|value| matches!(value, "\"\"" | "''") || placeholder::might_be_marker(value));
     let is_example_host =
@@ -266,7 +268,7 @@ pub(super) fn hardcoded_namespaces(
             let link = text.links(node.span()).first().copied();
             if link.is_some_and(|link| {
                 link.role == OriginRole::Template
-                    && text.written(link.location) == node.raw()
+                    && text.text_at(link.location) == node.raw()
                     && !text.is_downloaded(link.location)
             }) {
                 let at = Location {
@@ -325,8 +327,10 @@ fn depends_on_unknown(
     let is_own_value = scalar.is_some_and(|scalar| {
         !scalar.text().is_empty() && !matches!(scalar.key_text().as_deref(), Some("name" | "kind"))
     });
-    let looks_elsewhere = matches!(rule.file.class, Some(Class::Reference | Class::Selector))
-        || !violation.labels.is_empty();
+    let looks_elsewhere = matches!(
+        rule.file.class,
+        Some(RuleClass::Reference | RuleClass::Selector)
+    ) || !violation.labels.is_empty();
     compares_objects || is_incomplete(violation.location.span) && (!is_own_value || looks_elsewhere)
 }
 
@@ -370,7 +374,7 @@ fn is_left_blank(text: &MappedText<'_>, chart: &ChartInfo, node: Node<'_>) -> bo
         let is_misspelled = undefined
             .map(|warning| text.locate(warning.location))
             .any(|at| at.source == around.source && around.span.contains(at.span));
-        (key.role == OriginRole::Value || text.written(around).contains("{{"))
+        (key.role == OriginRole::Value || text.text_at(around).contains("{{"))
             && (chart.expects_values || !is_misspelled)
     };
     let fields = std::iter::once(node)
@@ -393,7 +397,7 @@ fn has_empty_segment(text: &MappedText<'_>, field: Node<'_>) -> bool {
             } else {
                 "//"
             };
-            !text.written(link.location).contains(mistake)
+            !text.text_at(link.location).contains(mistake)
         })
     })
 }

@@ -16,14 +16,14 @@ use super::load::SOURCE;
 
 /// The version constraints of the charts in a run, by name.
 #[derive(Debug, Default)]
-pub(super) struct Charts {
+pub(super) struct ChartConstraints {
     /// `None` if charts with this name disagree.
     known: FxHashMap<String, Option<Constraint>>,
     /// The directory to search for the chart whose output is on standard input.
     directory: Option<PathBuf>,
 }
 
-impl Charts {
+impl ChartConstraints {
     /// Reads the discovered charts.
     pub(super) fn of(discovery: &Discovery, directory: Option<&Path>) -> Self {
         let mut known = FxHashMap::default();
@@ -60,12 +60,12 @@ impl Charts {
                 .as_ref()
                 .is_some_and(|constraint| constraint.contains(*version))
         };
-        let versions = (OLDEST..=NEWEST).map(Version::of_minor).filter(wanted);
+        let versions = (OLDEST..=NEWEST).map(Version::from_minor).filter(wanted);
         let versions: Vec<_> = versions.collect();
         let (Some(&oldest), Some(&newest)) = (versions.first(), versions.last()) else {
             return Cow::Borrowed(file_set);
         };
-        let is_old = newest < Version::of_minor(NEWEST);
+        let is_old = newest < Version::from_minor(NEWEST);
         let cluster = Cluster {
             versions: if is_old { vec![newest] } else { Vec::new() },
             supported_from: Some(oldest),

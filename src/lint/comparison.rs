@@ -5,18 +5,18 @@ use std::path::Path;
 use std::sync::Arc;
 
 use seaworthy_base::finding::{
-    Class, Concern, Confidence, Delivery, Evidence, Finding, ObjectName, Report, Severity,
+    Concern, Confidence, Delivery, Evidence, Finding, ObjectName, Report, RuleClass, Severity,
 };
 use seaworthy_project::source::{GitSnapshot, Project, resolved};
 
 use super::object_index::ObjectIndex;
-use super::rendered::{Part, PartKey, Rendered};
+use super::rendered::{PartKey, RenderedProject, SetRendering};
 use super::{Linter, Loaded, coverage, history};
 use crate::config;
 
 /// The result of checking the commit that the change starts from.
 #[derive(Debug)]
-pub(super) struct Base {
+pub(super) struct BaseResult {
     /// How messages call the commit.
     name: String,
     snapshot: Arc<GitSnapshot>,
@@ -37,16 +37,16 @@ struct Traces<'b> {
     /// Those of their objects, and of the objects that they miss, that existed.
     objects: HashSet<ObjectName>,
     /// The old findings by rule, object and field.
-    by_field: HashMap<Field, &'b Finding>,
+    by_field: HashMap<FieldKey, &'b Finding>,
     /// The same by rule, file and field. A build changes the names of objects.
     by_place: HashSet<(&'b str, &'b str, &'b str)>,
     /// Whether the change breaks a build. Objects are then missing for that reason.
     breaks_build: bool,
 }
 
-type Field = (Arc<str>, Option<Arc<ObjectName>>, String);
+type FieldKey = (Arc<str>, Option<Arc<ObjectName>>, String);
 
-impl Base {
+impl BaseResult {
     pub(super) fn new(
         name: String,
         snapshot: &Arc<GitSnapshot>,
@@ -81,7 +81,7 @@ impl Base {
     }
 
     /// Whether a rendering has objects today, and could not be built at the base.
-    pub(super) fn lacks(&self, part: &Part) -> bool {
+    pub(super) fn lacks(&self, part: &SetRendering) -> bool {
         let rendering = &part.unit.rendering;
         let has_failed = || {
             self.unparsed.contains(&part.file)
@@ -103,7 +103,7 @@ impl Base {
         &self,
         linter: &Linter<'_>,
         report: &mut Report,
-        rendered: &Rendered<'_>,
+        rendered: &RenderedProject<'_>,
     ) -> Vec<Option<Arc<Evidence>>> {
         self.name_not_compared(linter, report, rendered);
         let findings = &mut report.findings;
@@ -150,7 +150,12 @@ impl Base {
     }
 
     /// Names the renderings that the change repairs. Under `enforce`, each is a gap.
-    fn name_not_compared(&self, linter: &Linter<'_>, report: &mut Report, rendered: &Rendered<'_>) {
+    fn name_not_compared(
+        &self,
+        linter: &Linter<'_>,
+        report: &mut Report,
+        rendered: &RenderedProject<'_>,
+    ) {
         for part in rendered
             .parts()
             .filter(|part| part.was_unbuilt && part.is_requested)
@@ -229,7 +234,7 @@ impl Base {
             );
         }
         let is_doubtful = finding.confidence != Confidence::Certain
-            || facts.class == Some(Class::Reference) && finding.severity > Severity::Info;
+            || facts.class == Some(RuleClass::Reference) && finding.severity > Severity::Info;
         if old.is_some()
             || facts.suppression.is_some()
             || !is_doubtful && facts.absent.is_none()
@@ -272,7 +277,7 @@ fn place(finding: &Finding) -> (&str, &str, &str) {
     (&finding.rule, &finding.place.path, &finding.pointer)
 }
 
-fn field(finding: &Finding) -> Field {
+fn field(finding: &Finding) -> FieldKey {
     (
         finding.rule.clone(),
         finding.object.clone(),
@@ -297,8 +302,8 @@ fn confirm(linter: &Linter<'_>, finding: &mut Finding) {
         return;
     };
     if !finding.facts.has_set_severity {
-        let is_reference =
-            finding.facts.class == Some(Class::Reference) && rule.file.severity > Severity::Info;
+        let is_reference = finding.facts.class == Some(RuleClass::Reference)
+            && rule.file.severity > Severity::Info;
         finding.severity = if is_reference {
             Severity::Error
         } else {
@@ -310,7 +315,7 @@ fn confirm(linter: &Linter<'_>, finding: &mut Finding) {
 /// A rule about changes need not report a selector that its own rule now reports.
 fn drop_repeated_selectors(findings: &mut Vec<Finding>, existing: &mut Vec<Option<Arc<Evidence>>>) {
     let key = |finding: &Finding| (finding.place.path.clone(), finding.object.clone());
-    let is_selector = |finding: &Finding| finding.facts.class == Some(Class::Selector);
+    let is_selector = |finding: &Finding| finding.facts.class == Some(RuleClass::Selector);
     let is_about_change = |finding: &Finding| *finding.group == *history::RULE_GROUP;
     let new = findings
         .iter()

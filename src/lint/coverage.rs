@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use seaworthy_base::finding::{
-    ApiServerAction, Concern, Confidence, Entry, Excerpt, Facts, Finding, Outcome, Position,
+    ApiServerAction, Concern, Confidence, Excerpt, Facts, FileCoverage, Finding, Outcome, Position,
     ResolvedLocation, Severity,
 };
 use seaworthy_base::span::SourceId;
 use seaworthy_model::{
-    Inventory, ObjectSet, Release, has_kubespray_variables, is_node_configuration, is_template,
-    objects,
+    ChartRelease, Inventory, ObjectSet, has_kubespray_variables, is_node_configuration,
+    is_template, objects,
 };
 use seaworthy_project::source::{Discovery, SourceKind};
 use seaworthy_yaml::Tree;
@@ -21,14 +21,14 @@ use super::{Input, Linter, SetResult};
 
 /// One entry for each file of a set. `not_evaluated` lists a text once for each validation rule of a CRD that could not be
 /// evaluated.
-pub(super) fn of_set(
+pub(super) fn set_coverage(
     inputs: &[Input],
     trees: &[Tree],
     set: &ObjectSet<'_>,
     not_evaluated: &[SourceId],
     why: &Arc<str>,
     map: &SourceMap<'_>,
-) -> Vec<Entry> {
+) -> Vec<FileCoverage> {
     let mut all_stats = vec![FileStats::default(); inputs.len()];
     for source in not_evaluated {
         all_stats[source.0 as usize].not_evaluated += 1;
@@ -64,7 +64,7 @@ pub(super) fn of_set(
         let stats = &mut all_stats[file.0 as usize];
         stats.objects += 1;
         stats.live += usize::from(object.is_live());
-        let is_release = Release::of(object).is_some() && !built.contains(&index);
+        let is_release = ChartRelease::of(object).is_some() && !built.contains(&index);
         stats.releases += usize::from(is_release);
         let lacks_schema = !set.is_described(object);
         stats.without_schema += usize::from(lacks_schema);
@@ -85,10 +85,10 @@ pub(super) fn of_set(
 }
 
 /// An entry for a file that could not be checked, or not completely.
-pub(super) fn gap(path: &Arc<str>, reason: &str) -> Entry {
-    Entry {
+pub(super) fn gap(path: &Arc<str>, reason: &str) -> FileCoverage {
+    FileCoverage {
         path: path.clone(),
-        outcome: Outcome::NotUnderstood,
+        outcome: Outcome::NotChecked,
         reason: reason.to_owned(),
         objects: 0,
         without_schema: 0,
@@ -97,8 +97,8 @@ pub(super) fn gap(path: &Arc<str>, reason: &str) -> Entry {
 }
 
 /// Entries for the inputs that discovery skipped. A directory that could not be listed is also a finding.
-pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> SetResult {
-    let entry = |skipped: &seaworthy_project::source::Skipped| Entry {
+pub(super) fn unread_coverage(linter: &Linter<'_>, discovery: &Discovery) -> SetResult {
+    let entry = |skipped: &seaworthy_project::source::Skipped| FileCoverage {
         path: skipped.path.clone(),
         outcome: skipped.outcome,
         reason: skipped.reason.clone(),
@@ -115,7 +115,7 @@ pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> SetResult
         .iter()
         .map(|unlisted| unread(linter, &unlisted.path, &unlisted.error));
     SetResult {
-        existing: ObjectIndex::of_scripts(discovery.scripts.clone()),
+        existing: ObjectIndex::from_scripts(discovery.scripts.clone()),
         findings: findings.collect(),
         entries: discovery
             .skipped
@@ -148,15 +148,15 @@ struct FileStats {
     releases: usize,
 }
 
-fn entry(input: &Input, tree: &Tree, stats: &FileStats, why: &Arc<str>) -> Entry {
+fn entry(input: &Input, tree: &Tree, stats: &FileStats, why: &Arc<str>) -> FileCoverage {
     let (outcome, reason) = match &input.text {
-        Err(error) => (Outcome::NotUnderstood, error.message.clone()),
+        Err(error) => (Outcome::NotChecked, error.message.clone()),
         Ok(text) if stats.objects == 0 && is_ytt_template(text, tree) => (
-            Outcome::NotUnderstood,
+            Outcome::NotChecked,
             "ytt templates are not understood: run `ytt -f PATH | seaworthy check -`".to_owned(),
         ),
         Ok(text) if is_helmfile(&input.path, text) => (
-            Outcome::NotUnderstood,
+            Outcome::NotChecked,
             "helmfile: run `helmfile template | seaworthy check -`".to_owned(),
         ),
         // Settings of editors and compilers have comments, and never were manifests.
@@ -166,7 +166,7 @@ fn entry(input: &Input, tree: &Tree, stats: &FileStats, why: &Arc<str>) -> Entry
                 && !text.contains("apiVersion") =>
         {
             (
-                Outcome::Nothing,
+                Outcome::Empty,
                 "not valid JSON, and not a manifest".to_owned(),
             )
         }
@@ -175,7 +175,7 @@ fn entry(input: &Input, tree: &Tree, stats: &FileStats, why: &Arc<str>) -> Entry
             if stats.objects == 0
                 && seaworthy_base::value::path::base_name(&input.path).starts_with("mkdocs") =>
         {
-            (Outcome::Nothing, "MkDocs configuration".to_owned())
+            (Outcome::Empty, "MkDocs configuration".to_owned())
         }
         Ok(text) => outcome_of(input.kind, stats, text),
     };
@@ -184,7 +184,7 @@ fn entry(input: &Input, tree: &Tree, stats: &FileStats, why: &Arc<str>) -> Entry
         purpose if reason.is_empty() => purpose.to_string(),
         purpose => format!("{reason}; {purpose}"),
     };
-    Entry {
+    FileCoverage {
         path: input.path.clone(),
         outcome,
         reason,
@@ -195,7 +195,7 @@ fn entry(input: &Input, tree: &Tree, stats: &FileStats, why: &Arc<str>) -> Entry
 }
 
 fn outcome_of(kind: SourceKind, stats: &FileStats, text: &str) -> (Outcome, String) {
-    let nothing = |reason: &str| (Outcome::Nothing, reason.to_owned());
+    let nothing = |reason: &str| (Outcome::Empty, reason.to_owned());
     match (kind, stats) {
         (
             _,
@@ -210,7 +210,7 @@ fn outcome_of(kind: SourceKind, stats: &FileStats, text: &str) -> (Outcome, Stri
                 true => "template: render it first, then check the output",
                 false => "syntax error",
             };
-            (Outcome::NotUnderstood, reason.to_owned())
+            (Outcome::NotChecked, reason.to_owned())
         }
         (SourceKind::Origin, _) => (Outcome::Linted, remarks(stats)),
         (SourceKind::Consumed, _) => nothing("input of a build, checked through its output"),

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use seaworthy_base::finding::{Entry, Label, Violation};
+use seaworthy_base::finding::{FileCoverage, Label, Violation};
 use seaworthy_base::span::SourceId;
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::{RuleViolation, fix, violation_at};
-use seaworthy_project::render::{BUILD_FAILED, Diagnostic};
+use seaworthy_project::render::{BUILD_FAILED, RenderProblem};
 
 use super::coverage::gap;
 use super::source_map::{MappedText, SourceMap};
@@ -17,7 +17,8 @@ pub(super) fn violations(linter: &Linter<'_>, map: &SourceMap<'_>) -> Vec<RuleVi
     let of_text = |text: &MappedText<'_>| {
         let rendering = text.rendering;
         let error = rendering.error.iter().filter(|error| {
-            error.rule == seaworthy_project::render::RENDER_FAILED || !is_gap(text, error)
+            error.rule == seaworthy_project::render::RENDER_FAILED
+                || !is_at_placeholder(text, error)
         });
         error
             .chain(&rendering.warnings)
@@ -28,7 +29,7 @@ pub(super) fn violations(linter: &Linter<'_>, map: &SourceMap<'_>) -> Vec<RuleVi
 }
 
 /// One entry for each thing that could not be rendered.
-pub(super) fn gaps(map: &SourceMap<'_>, inputs: &[Input]) -> Vec<Entry> {
+pub(super) fn gaps(map: &SourceMap<'_>, inputs: &[Input]) -> Vec<FileCoverage> {
     let mut entries = Vec::new();
     for text in &map.texts {
         let gaps = text
@@ -56,7 +57,7 @@ pub(super) fn gaps(map: &SourceMap<'_>, inputs: &[Input]) -> Vec<Entry> {
 pub(super) fn over_budget(
     checks: Vec<(SourceId, String)>,
     inputs: &[Input],
-) -> impl Iterator<Item = Entry> {
+) -> impl Iterator<Item = FileCoverage> {
     checks.into_iter().map(|(source, check)| {
         let reason = format!("{check} is too large for its share of the time and memory budget");
         gap(&inputs[source.0 as usize].path, &reason)
@@ -64,20 +65,20 @@ pub(super) fn over_budget(
 }
 
 /// Whether an error is about a placeholder, which a script fills in before it runs kustomize.
-fn is_gap(text: &MappedText<'_>, error: &Diagnostic) -> bool {
+fn is_at_placeholder(text: &MappedText<'_>, error: &RenderProblem) -> bool {
     let written = text
-        .written(text.locate(error.location))
+        .text_at(text.locate(error.location))
         .trim_matches(['"', '\'']);
     error.rule == BUILD_FAILED
         && text.part.unit.owner.is_none()
         && !written.contains('\n')
-        && placeholder::is_unknown(written)
+        && placeholder::is_placeholder(written)
 }
 
 fn violation(
     linter: &Linter<'_>,
     text: &MappedText<'_>,
-    diagnostic: &Diagnostic,
+    diagnostic: &RenderProblem,
 ) -> Option<RuleViolation> {
     let mut words = diagnostic.rule.split('/');
     let id = words.next()?;
@@ -88,7 +89,7 @@ fn violation(
     });
     let at = text.locate(diagnostic.location);
     let fix =
-        (id == "kustomize-field-deprecated").then(|| fix::of_deprecated_field(text.file(at), at));
+        (id == "kustomize-field-deprecated").then(|| fix::fix_deprecated_field(text.file(at), at));
     let violation = Violation {
         fix: fix.flatten(),
         case: words.next().map(Arc::from),

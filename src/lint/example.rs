@@ -70,18 +70,18 @@ pub fn run_example(rule: &Rule, is_bad: bool, example: &Example) -> Result<(), S
 }
 
 /// A file of an example.
-struct File {
+struct ExampleFile {
     path: Arc<str>,
     text: String,
 }
 
 /// Checks the earlier version of an example that is a change.
-fn record_past(linter: &mut Linter<'_>, example: &Example, files: &[File]) {
+fn record_past(linter: &mut Linter<'_>, example: &Example, files: &[ExampleFile]) {
     let was = match example {
         Example::Detailed(details) if !details.was.is_empty() => &details.was,
         _ => return,
     };
-    let earlier = |file: &File| Input {
+    let earlier = |file: &ExampleFile| Input {
         text: Ok(was
             .iter()
             .fold(file.text.clone(), |text, (new, old)| text.replace(new, old))
@@ -95,8 +95,8 @@ fn record_past(linter: &mut Linter<'_>, example: &Example, files: &[File]) {
         .start_comparing(&|path| Some(files.iter().find(|file| *file.path == *path)?.text.clone()));
 }
 
-fn files_of(example: &Example) -> Vec<File> {
-    let file = |path: &str, text: &String| File {
+fn files_of(example: &Example) -> Vec<ExampleFile> {
+    let file = |path: &str, text: &String| ExampleFile {
         path: path.into(),
         text: text.clone(),
     };
@@ -113,7 +113,7 @@ fn files_of(example: &Example) -> Vec<File> {
 }
 
 /// The first syntax error of a file.
-fn broken(file: &File) -> Option<String> {
+fn broken(file: &ExampleFile) -> Option<String> {
     let mut tree = Tree::default();
     tree.parse(&file.text, syntax_of(&file.path));
     let mut errors = tree.documents().filter_map(|document| {
@@ -129,7 +129,7 @@ fn broken(file: &File) -> Option<String> {
     errors.next()
 }
 
-fn input(file: &File) -> Input {
+fn input(file: &ExampleFile) -> Input {
     Input {
         path: file.path.clone(),
         kind: SourceKind::Manifest,
@@ -189,7 +189,7 @@ struct MarkedRange {
 }
 
 /// The marks that the carets of a file expect.
-fn marked(file: &File, rule: &Rule) -> Vec<MarkedRange> {
+fn marked(file: &ExampleFile, rule: &Rule) -> Vec<MarkedRange> {
     let places = example::expected(&file.text).into_iter();
     let marked = |place: example::Expected| MarkedRange {
         path: file.path.clone(),
@@ -227,7 +227,7 @@ fn found(report: &Report) -> Vec<MarkedRange> {
 }
 
 /// The lines around what differs, with the marks below them.
-fn difference(files: &[File], expected: &[MarkedRange], found: &[MarkedRange]) -> String {
+fn difference(files: &[ExampleFile], expected: &[MarkedRange], found: &[MarkedRange]) -> String {
     let (mut missing, mut more) = (expected.to_vec(), found.to_vec());
     more.retain(
         |mark| match missing.iter().position(|other| other == mark) {
@@ -257,7 +257,7 @@ fn difference(files: &[File], expected: &[MarkedRange], found: &[MarkedRange]) -
 }
 
 /// Writes the diff of one file from the expected, the missing and the unexpected marks.
-fn write_file(out: &mut String, file: &File, [all, missing, more]: [&[MarkedRange]; 3]) {
+fn write_file(out: &mut String, file: &ExampleFile, [all, missing, more]: [&[MarkedRange]; 3]) {
     let lines = lines(&file.text);
     let line_of = |mark: &MarkedRange| {
         let start = mark.span.start as usize;
@@ -297,18 +297,18 @@ fn write_file(out: &mut String, file: &File, [all, missing, more]: [&[MarkedRang
 }
 
 /// A line of an example that is not a line of carets.
-struct Line<'t> {
+struct ExampleLine<'t> {
     start: usize,
     text: &'t str,
 }
 
-fn lines(text: &str) -> Vec<Line<'_>> {
+fn lines(text: &str) -> Vec<ExampleLine<'_>> {
     let mut start = 0;
     let mut lines = Vec::new();
     for line in text.split_inclusive('\n') {
         if !example::is_mark(line) {
             let text = line.trim_end_matches(['\n', '\r']);
-            lines.push(Line { start, text });
+            lines.push(ExampleLine { start, text });
         }
         start += line.len();
     }
@@ -316,7 +316,7 @@ fn lines(text: &str) -> Vec<Line<'_>> {
 }
 
 /// Formats a mark as a line of carets.
-fn caret_line(line: &Line<'_>, mark: &MarkedRange) -> String {
+fn caret_line(line: &ExampleLine<'_>, mark: &MarkedRange) -> String {
     let start = (mark.span.start as usize - line.start).min(line.text.len());
     let length = mark.span.len().min(line.text.len() - start).max(1);
     let caret = if mark.is_label { "-" } else { "^" };

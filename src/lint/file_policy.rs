@@ -7,8 +7,7 @@ use std::path::Path;
 use rustc_hash::FxHashMap;
 use seaworthy_base::finding::Violation;
 use seaworthy_base::span::{Location, SourceId};
-use seaworthy_engine::engine::Engine;
-use seaworthy_engine::{Rule, RuleViolation};
+use seaworthy_engine::{Engine, Rule, RuleViolation};
 use seaworthy_model::ObjectSet;
 
 use super::source_map::SourceMap;
@@ -17,7 +16,7 @@ use crate::config::{Policy, ViolationContext};
 
 /// Rules that have other parameters in one policy, or in one of its overrides.
 #[derive(Debug)]
-pub struct Variant {
+pub struct RuleVariant {
     /// The index of the policy.
     pub policy: usize,
     /// The index of the override in the policy; `None` for the whole policy.
@@ -31,12 +30,12 @@ pub struct Variant {
 /// A variant and the engine for its rules.
 #[derive(Debug)]
 pub(super) struct VariantEngine<'r> {
-    pub(super) own: &'r Variant,
+    pub(super) own: &'r RuleVariant,
     engine: Engine<'r>,
 }
 
 impl<'r> VariantEngine<'r> {
-    pub(super) fn new(own: &'r Variant) -> Self {
+    pub(super) fn new(own: &'r RuleVariant) -> Self {
         let engine = Engine::new(&own.rules, (0..own.rules.len()).collect());
         Self { own, engine }
     }

@@ -8,11 +8,11 @@ use rustc_hash::FxHashSet;
 use seaworthy_base::finding::{FilePurpose, Purpose};
 use seaworthy_base::span::SourceId;
 use seaworthy_model::{Cluster, ClusterRole};
-use seaworthy_project::render::{Resource, Root, Start, ancestors};
+use seaworthy_project::render::{Resource, Root, StartKind, ancestors};
 use seaworthy_project::source::{Directory, Discovery, SourceKind};
 
 use super::Linter;
-use super::rendered::{Part, Rendered};
+use super::rendered::{RenderedProject, SetRendering};
 use crate::config::DeclaredCluster;
 
 /// A set before its texts are read.
@@ -23,7 +23,7 @@ pub(super) struct FileSet {
     pub(super) name: Arc<str>,
     /// The files that are checked as they are written. Sorted.
     pub(super) sources: Vec<SourceId>,
-    pub(super) parts: Vec<Part>,
+    pub(super) parts: Vec<SetRendering>,
     pub(super) cluster: Cluster,
     /// Whether the project has kustomizations. A file that none of them lists might then be a patch.
     pub(super) may_hold_patches: bool,
@@ -70,7 +70,7 @@ impl FileSet {
     pub(super) fn all(
         linter: &Linter<'_>,
         discovery: &Discovery,
-        rendered: &Rendered<'_>,
+        rendered: &RenderedProject<'_>,
     ) -> Vec<Self> {
         let mut sets: Vec<_> = linter
             .clusters
@@ -80,7 +80,7 @@ impl FileSet {
         let mut is_free = vec![true; discovery.sources.len()];
         mark_taken(&sets, &mut is_free);
         for (root, parts) in &rendered.roots {
-            let mut own = Self::of_root(linter, discovery, rendered, root, parts);
+            let mut own = Self::from_root(linter, discovery, rendered, root, parts);
             own.sources
                 .retain(|&id| is_free[id.0 as usize] && !rendered.is_consumed(id));
             let start = rendered.shown(&root.files[0]);
@@ -92,7 +92,7 @@ impl FileSet {
                 ) {
                     // The renderings of a chart are alternatives, so they only take the settings of the cluster.
                     (Some(declared), _)
-                        if root.start == Start::Chart && part.unit.owner.is_none() =>
+                        if root.start == StartKind::Chart && part.unit.owner.is_none() =>
                     {
                         own.cluster = sets[declared[0]].cluster.clone();
                         own.parts.push(part.clone());
@@ -127,7 +127,8 @@ impl FileSet {
         mark_taken(&sets, &mut is_free);
         let directories = discovery.directories.iter();
         sets.extend(
-            directories.map(|directory| Self::of_directory(linter, discovery, directory, &is_free)),
+            directories
+                .map(|directory| Self::from_directory(linter, discovery, directory, &is_free)),
         );
         sets.retain(|set| !set.sources.is_empty() || !set.parts.is_empty());
         Self::add_surroundings(&mut sets, linter, discovery, rendered);
@@ -139,7 +140,7 @@ impl FileSet {
         sets: &mut [Self],
         linter: &Linter<'_>,
         discovery: &Discovery,
-        rendered: &Rendered<'_>,
+        rendered: &RenderedProject<'_>,
     ) {
         let has_kustomizations = discovery
             .sources
@@ -149,14 +150,14 @@ impl FileSet {
             .parts()
             .flat_map(|part| &part.unit.owner)
             .any(|owner| owner.has_patches());
-        let is_parent = |part: &Part| {
+        let is_parent = |part: &SetRendering| {
             part.unit
                 .owner
                 .as_ref()
                 .is_some_and(Resource::patches_kustomizations)
         };
         let has_parent = rendered.parts().any(is_parent);
-        let is_deployed = |part: &Part| part.unit.owner.is_some() && part.is_built();
+        let is_deployed = |part: &SetRendering| part.unit.owner.is_some() && part.is_built();
         let is_gitops = rendered.parts().any(is_deployed);
         let failed = rendered
             .parts()
@@ -190,7 +191,7 @@ impl FileSet {
     }
 
     /// The files of a directory that no other set has taken.
-    fn of_directory(
+    fn from_directory(
         linter: &Linter<'_>,
         discovery: &Discovery,
         directory: &Directory,
@@ -252,7 +253,7 @@ impl FileSet {
     }
 
     /// The parts of `remote`, after the files and parts of this set that lead to them. `all` are the parts of their root.
-    fn with_remote(&self, remote: &Self, all: &[Part]) -> Self {
+    fn with_remote(&self, remote: &Self, all: &[SetRendering]) -> Self {
         let parents = remote.parts.iter().flat_map(|part| {
             std::iter::successors(part.unit.parent, |&parent| all[parent].unit.parent)
         });
@@ -277,7 +278,7 @@ impl FileSet {
 
     fn declared(
         discovery: &Discovery,
-        rendered: &Rendered<'_>,
+        rendered: &RenderedProject<'_>,
         declared: &DeclaredCluster,
     ) -> Self {
         let ids = (0..discovery.sources.len() as u32).map(SourceId);
@@ -300,12 +301,12 @@ impl FileSet {
     }
 
     /// The set of a starting point, without its parts.
-    fn of_root(
+    fn from_root(
         linter: &Linter<'_>,
         discovery: &Discovery,
-        rendered: &Rendered<'_>,
+        rendered: &RenderedProject<'_>,
         root: &Root,
-        parts: &[Part],
+        parts: &[SetRendering],
     ) -> Self {
         let id = |path: &Arc<str>| Some(rendered.file(path)?.id);
 
@@ -313,15 +314,15 @@ impl FileSet {
             .iter()
             .any(|part| part.unit.owner.is_some() && part.is_built());
         let (grouped_by, sources) = match root.start {
-            Start::Kustomization if parts.iter().any(Part::is_built) => {
+            StartKind::Kustomization if parts.iter().any(SetRendering::is_built) => {
                 (GroupedBy::Kustomization, Vec::new())
             }
-            Start::Kustomization => (
+            StartKind::Kustomization => (
                 GroupedBy::Unbuilt,
                 root.listed.iter().filter_map(id).collect(),
             ),
-            Start::Chart => (GroupedBy::Chart, Vec::new()),
-            Start::Manifests => {
+            StartKind::Chart => (GroupedBy::Chart, Vec::new()),
+            StartKind::Manifests => {
                 let first = id(&root.files[0]).unwrap_or_default();
                 let directory = discovery
                     .directories
@@ -403,9 +404,9 @@ impl FileSet {
 /// The indexes of the declared clusters that a part belongs to: by its starting point, its directory, or the file of its owner.
 fn declared_clusters(
     linter: &Linter<'_>,
-    rendered: &Rendered<'_>,
+    rendered: &RenderedProject<'_>,
     start: &str,
-    part: &Part,
+    part: &SetRendering,
 ) -> Option<Vec<usize>> {
     let dir = part.unit.rendering.directory.as_ref();
     let dir = dir.map(|dir| rendered.project.shown(dir));

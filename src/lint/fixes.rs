@@ -4,11 +4,11 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use seaworthy_base::finding::{Change, Operation};
+use seaworthy_base::finding::{Operation, ValueChange};
 use seaworthy_base::span::{Location, OriginRole};
 use seaworthy_base::value::path::base_name;
 use seaworthy_engine::fix::{
-    Budget, descend, {self},
+    FixBudget, descend, {self},
 };
 use seaworthy_model::ObjectSet;
 use seaworthy_project::source::{SourceKind, is_kustomization, resolved};
@@ -17,7 +17,7 @@ use seaworthy_yaml::{Document, Kind, Node, Style, Tree};
 use super::Input;
 use super::source_map::{MappedText, SourceMap};
 
-type Edits = Vec<(Location, String)>;
+type FixEdits = Vec<(Location, String)>;
 
 /// Resolves the fixes of one set.
 pub(super) struct FixResolver<'a> {
@@ -26,13 +26,13 @@ pub(super) struct FixResolver<'a> {
     map: &'a SourceMap<'a>,
     /// For each input. Files that rendered text comes from are parsed only if a fix needs them.
     origins: Vec<OnceCell<Box<Tree>>>,
-    budgets: Vec<RefCell<Budget>>,
+    budgets: Vec<RefCell<FixBudget>>,
 }
 
 impl<'a> FixResolver<'a> {
     pub(super) fn new(inputs: &'a [Input], set: &'a ObjectSet<'a>, map: &'a SourceMap<'a>) -> Self {
         let budget =
-            |input: &Input| Budget::for_text(input.text.as_deref().map_or(0, str::len)).into();
+            |input: &Input| FixBudget::for_text(input.text.as_deref().map_or(0, str::len)).into();
         Self {
             inputs,
             set,
@@ -43,7 +43,7 @@ impl<'a> FixResolver<'a> {
     }
 
     /// Returns the edits for all changes, sorted, or `None` if one cannot be made. `marked` is what the rule reported.
-    pub(super) fn edits(&self, changes: &[Change], marked: Location) -> Option<Edits> {
+    pub(super) fn edits(&self, changes: &[ValueChange], marked: Location) -> Option<FixEdits> {
         let mut edits = BTreeSet::new();
         for changes in changes.chunk_by(|one, next| one.location == next.location) {
             let base = changes.first()?.location;
@@ -96,7 +96,7 @@ impl<'a> FixResolver<'a> {
     }
 
     /// Makes the changes with pointers that start at `base`.
-    fn at(&self, base: Location, changes: &[Change]) -> Option<Edits> {
+    fn at(&self, base: Location, changes: &[ValueChange]) -> Option<FixEdits> {
         let budget = &mut self.budgets[self.map.shared(base).source.0 as usize].borrow_mut();
         let edits = fix::edits(self.document(base)?, base.span, changes, budget)?;
         Some(
@@ -111,9 +111,9 @@ impl<'a> FixResolver<'a> {
     fn at_origin(
         &self,
         text: &MappedText<'_>,
-        changes: &[Change],
+        changes: &[ValueChange],
         marked: Location,
-    ) -> Option<Edits> {
+    ) -> Option<FixEdits> {
         let base = changes.first()?.location;
         let below_base = |at: Location| -> Option<Vec<_>> {
             let nodes = descend(self.document(base)?.root()?, at.span)
@@ -134,7 +134,7 @@ impl<'a> FixResolver<'a> {
         let is_copied = || {
             links
                 .iter()
-                .any(|link| text.written(link.location).contains("toYaml"))
+                .any(|link| text.text_at(link.location).contains("toYaml"))
         };
         match link.role {
             _ if text.is_downloaded(link.location) => return None,
@@ -157,7 +157,7 @@ impl<'a> FixResolver<'a> {
         }
         let written = &written[written.len().checked_sub(rendered.len())?..];
         // A JSON patch has its value under another key.
-        let keeps_key = |change: &Change| {
+        let keeps_key = |change: &ValueChange| {
             !change.pointer.is_empty()
                 || matches!(change.operation, Operation::Set(_) | Operation::Write(_))
         };
@@ -190,9 +190,9 @@ impl<'a> FixResolver<'a> {
         &self,
         text: &MappedText<'_>,
         object: Node<'_>,
-        changes: &[Change],
-        in_base: &Edits,
-    ) -> Option<Edits> {
+        changes: &[ValueChange],
+        in_base: &FixEdits,
+    ) -> Option<FixEdits> {
         let origins = &text.rendering.output.origins;
         let all = origins
             .overlapping(object.span())
@@ -229,19 +229,19 @@ impl<'a> FixResolver<'a> {
     }
 
     /// Replaces one key or value in text that cannot be parsed, but was copied to the output byte for byte.
-    fn in_copied_text(&self, text: &MappedText<'_>, changes: &[Change]) -> Option<Edits> {
+    fn in_copied_text(&self, text: &MappedText<'_>, changes: &[ValueChange]) -> Option<FixEdits> {
         let edits = self.at(changes.first()?.location, changes);
         let (at, new) = edits.filter(|edits| self.is_one_word(edits))?.pop()?;
         Some(vec![(text.copied_from(at.span)?, new)])
     }
 
-    fn is_one_word(&self, edits: &Edits) -> bool {
+    fn is_one_word(&self, edits: &FixEdits) -> bool {
         let is_word = |text: &str| !text.is_empty() && !text.contains(char::is_whitespace);
         matches!(&edits[..], [(at, new)] if is_word(new) && self.text(*at).get(at.span.range()).is_some_and(is_word))
     }
 
     /// Returns whether a template might have the old API version on purpose, for old clusters.
-    fn chooses_version(&self, edits: &Edits) -> bool {
+    fn chooses_version(&self, edits: &FixEdits) -> bool {
         edits.iter().any(|(at, new)| {
             let template = self.text(*at);
             template.contains("Capabilities") || template.split_whitespace().any(|word| word == new)

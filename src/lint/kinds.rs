@@ -18,7 +18,7 @@ use super::Input;
 use super::cache::{ResultCache, definitions};
 use super::file_set::FileSet;
 use super::purpose::Purposes;
-use super::rendered::Rendered;
+use super::rendered::RenderedProject;
 
 /// How many bytes of text are cached until their set is checked. The rest is read again, to bound memory.
 const MAX_CACHED: usize = 32 << 20;
@@ -45,7 +45,7 @@ impl DefinitionScan {
     /// Merges the results, which are in the order of the sources.
     pub(super) fn of(
         readings: Vec<FileScan>,
-        rendered: &Rendered<'_>,
+        rendered: &RenderedProject<'_>,
         purposes: &Purposes<'_>,
         cache: Option<&ResultCache>,
     ) -> Self {
@@ -88,7 +88,7 @@ impl DefinitionScan {
             // A patch might have changed the definition.
             let is_built = rendered.consumed.get(&SourceId(id)) == Some(&true);
             if let Some(path) = reading.path.filter(|_| !is_built)
-                && purposes.of_file(&path, "").is_applied()
+                && purposes.file_purpose(&path, "").is_applied()
             {
                 kinds.merge(reading.kinds);
             }

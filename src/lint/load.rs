@@ -12,7 +12,7 @@ use seaworthy_project::source::SourceKind;
 use seaworthy_yaml::{Document, Tree};
 
 use super::file_set::{FileSet, GroupedBy};
-use super::rendered::Rendered;
+use super::rendered::RenderedProject;
 use super::source_map::SourceMap;
 use super::{Input, Loaded};
 
@@ -27,7 +27,7 @@ pub(super) fn read(project: &Loaded<'_>, file_set: &FileSet) -> Vec<Input> {
         let purpose = |path: &Arc<str>| {
             project
                 .purposes
-                .of_file(path, text.as_deref().unwrap_or_default())
+                .file_purpose(path, text.as_deref().unwrap_or_default())
         };
         Input {
             path: source.path.clone(),
@@ -45,7 +45,7 @@ pub(super) fn read(project: &Loaded<'_>, file_set: &FileSet) -> Vec<Input> {
     project.rendered.complete(
         &file_set.sources,
         &file_set.parts,
-        &|path, text| project.purposes.of_file(path, text),
+        &|path, text| project.purposes.file_purpose(path, text),
         &mut inputs,
     );
     if let Some(purpose) = &file_set.purpose {
@@ -240,7 +240,7 @@ pub(super) fn describe_renderings<'t>(set: &mut ObjectSet<'t>, map: &SourceMap<'
 }
 
 /// The texts of the set that Applications take the values of charts from.
-pub(super) fn values_files(file_set: &FileSet, rendered: &Rendered<'_>) -> ValuesFiles {
+pub(super) fn values_files(file_set: &FileSet, rendered: &RenderedProject<'_>) -> ValuesFiles {
     let files = file_set
         .parts
         .iter()

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use seaworthy_base::finding::{Class, Edit, Finding, Fix, Severity};
+use seaworthy_base::finding::{Edit, Finding, Fix, RuleClass, Severity};
 
 /// The names of the renderings that use each file.
 pub(super) type Users = FxHashMap<Arc<str>, BTreeSet<Arc<str>>>;
@@ -53,7 +53,7 @@ pub(super) fn merge_rendered(findings: &mut Vec<Finding>, users: &Users) {
             .is_some_and(|users| !users.is_disjoint(&names) && !users.is_subset(&names))
         {
             // An entry of a shared component is useful if it matches in any overlay.
-            if finding.object.is_none() && finding.facts.class == Some(Class::Selector) {
+            if finding.object.is_none() && finding.facts.class == Some(RuleClass::Selector) {
                 continue;
             }
             finding.only_in = names.into_iter().collect();
@@ -115,7 +115,7 @@ fn drop_repeated(rendered: &mut Vec<Finding>, written: &[Finding]) {
     rendered.retain(|finding| {
         let (path, start) = (&*finding.place.path, finding.place.start);
         !(places.contains(&(path, start.byte, &*finding.rule))
-            || finding.facts.class == Some(Class::Build) && lines.contains(&(path, start.line)))
+            || finding.facts.class == Some(RuleClass::Build) && lines.contains(&(path, start.line)))
     });
 }
 

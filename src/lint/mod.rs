@@ -40,12 +40,11 @@ use std::sync::Arc;
 
 use seaworthy_base::files::ReadError;
 use seaworthy_base::finding::{
-    Entry, FilePurpose, FileSetInfo, Finding, Report, ResolvedLocation, RuleInfo,
+    FileCoverage, FilePurpose, FileSetInfo, Finding, Report, ResolvedLocation, RuleInfo,
 };
 use seaworthy_base::span::{Location, SourceId};
 use seaworthy_base::value::Date;
-use seaworthy_engine::Rule;
-use seaworthy_engine::engine::Engine;
+use seaworthy_engine::{Engine, Rule};
 use seaworthy_helm::HelmVersion;
 use seaworthy_model::{Cluster, ObjectSet};
 use seaworthy_project::render::{RenderCache, Rendering};
@@ -54,7 +53,7 @@ use seaworthy_yaml::Syntax;
 
 use crate::config::{Baseline, DeclaredCluster, Policy};
 use crate::explain;
-use comparison::Base;
+use comparison::BaseResult;
 use file_policy::VariantEngine;
 use file_set::{FileSet, GroupedBy};
 use history::History;
@@ -62,12 +61,12 @@ use kinds::DefinitionScan;
 use load::parse;
 use object_index::ObjectIndex;
 use purpose::Purposes;
-use rendered::Rendered;
+use rendered::RenderedProject;
 use report_builder::ReportBuilder;
 
 pub use cache::ResultCache;
 pub use example::run_example;
-pub use file_policy::Variant;
+pub use file_policy::RuleVariant;
 
 /// The rules of a run, and the policies that select them.
 #[derive(Debug)]
@@ -86,7 +85,7 @@ pub struct Linter<'r> {
 
     hashes_lines: bool,
     history: History,
-    base: Option<Base>,
+    base: Option<BaseResult>,
     baseline: Option<&'r Baseline>,
     are_paths_typed: bool,
     charts_in: Option<PathBuf>,
@@ -129,7 +128,7 @@ pub type PlaceOf<'p> = dyn Fn(Location) -> ResolvedLocation + 'p;
 /// The project, ready to be checked.
 struct Loaded<'p> {
     discovery: &'p Discovery,
-    rendered: Rendered<'p>,
+    rendered: RenderedProject<'p>,
     purposes: Purposes<'p>,
     scan: DefinitionScan,
 }
@@ -141,7 +140,7 @@ struct SetResult {
 
     existing: ObjectIndex,
 
-    entries: Vec<Entry>,
+    entries: Vec<FileCoverage>,
     secrets: mask::Secrets,
     line_hashes: BTreeMap<Arc<str>, BTreeMap<u32, String>>,
     /// The selectors that suppressed a finding.
@@ -209,14 +208,14 @@ impl<'r> Linter<'r> {
 
     /// Adds the clusters that the configuration declares.
     #[must_use]
-    pub fn with(mut self, clusters: &'r [DeclaredCluster]) -> Self {
+    pub fn with_clusters(mut self, clusters: &'r [DeclaredCluster]) -> Self {
         self.clusters = clusters;
         self
     }
 
     /// Adds the rules that have other parameters for some files or objects.
     #[must_use]
-    pub fn with_variants(mut self, variants: &'r [Variant]) -> Self {
+    pub fn with_variants(mut self, variants: &'r [RuleVariant]) -> Self {
         self.variants = variants.iter().map(VariantEngine::new).collect();
         self
     }
@@ -265,7 +264,7 @@ impl<'r> Linter<'r> {
 
     /// Reuses the results of unchanged files and sets. An observer does not see those sets.
     #[must_use]
-    pub fn reusing(mut self, results: &'r ResultCache) -> Self {
+    pub fn with_result_cache(mut self, results: &'r ResultCache) -> Self {
         self.results = Some(results);
         self
     }
@@ -294,7 +293,7 @@ impl<'r> Linter<'r> {
 
     /// Returns an empty report.
     #[must_use]
-    pub fn nothing(&self) -> Report {
+    pub fn empty_report(&self) -> Report {
         ReportBuilder::default().merge(self).0
     }
 
@@ -307,7 +306,7 @@ impl<'r> Linter<'r> {
     /// As [`Self::lint_texts`], and passes the set to `show`.
     fn show_texts(&self, mut inputs: Vec<Input>, show: &mut dyn FnMut(&ObjectSet<'_>)) -> Report {
         let project = Project::default();
-        let mut rendered = Rendered::of_texts(self, &project, &inputs);
+        let mut rendered = RenderedProject::from_texts(self, &project, &inputs);
         let purposes = Purposes::new(self, &mut rendered);
         let sources = (0..inputs.len() as u32).map(SourceId).collect();
         let mut file_set = FileSet::new(GroupedBy::Stream, "", sources, self.default_cluster(""));
@@ -315,7 +314,7 @@ impl<'r> Linter<'r> {
         rendered.complete(
             &file_set.sources,
             &file_set.parts,
-            &|path, text| purposes.of_file(path, text),
+            &|path, text| purposes.file_purpose(path, text),
             &mut inputs,
         );
         let trees = parse(&inputs);

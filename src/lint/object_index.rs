@@ -62,7 +62,7 @@ impl ObjectIndex {
     }
 
     /// An index of scripts, without objects.
-    pub(super) fn of_scripts(scripts: Scripts) -> Self {
+    pub(super) fn from_scripts(scripts: Scripts) -> Self {
         Self {
             scripts,
             ..Self::default()

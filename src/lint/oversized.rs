@@ -6,8 +6,7 @@
 use std::cell::RefCell;
 
 use rustc_hash::FxHashMap;
-use seaworthy_engine::engine::Engine;
-use seaworthy_engine::{Rule, RuleViolation, Target};
+use seaworthy_engine::{Engine, Rule, RuleViolation, Target};
 use seaworthy_model::{Object, ObjectSet};
 use seaworthy_yaml::Node;
 

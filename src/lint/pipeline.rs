@@ -12,8 +12,8 @@ use seaworthy_base::span::SourceId;
 use seaworthy_model::ObjectSet;
 use seaworthy_project::source::{Discovery, GitSnapshot, Project, resolved};
 
-use super::charts::Charts;
-use super::comparison::Base;
+use super::charts::ChartConstraints;
+use super::comparison::BaseResult;
 use super::file_set::FileSet;
 use super::history::History;
 use super::kinds::{
@@ -21,7 +21,7 @@ use super::kinds::{
 };
 use super::load::{parse, read};
 use super::purpose::Purposes;
-use super::rendered::{KnownFile, Rendered};
+use super::rendered::{KnownFile, RenderedProject};
 use super::report_builder::ReportBuilder;
 use super::requested::RequestedPaths;
 use super::{Linter, Loaded, Observer, PlaceOf, coverage, set, visibility};
@@ -74,7 +74,7 @@ impl Linter<'_> {
         let sets = FileSet::all(self, past, &project.rendered);
         let requested = RequestedPaths::of(past, &project.rendered);
         let (located, _) = self.check(&project, &sets, &requested, &|_| (), &|_, _, _| ());
-        let base = Base::new(name, snapshot, &project, located.merge(self));
+        let base = BaseResult::new(name, snapshot, &project, located.merge(self));
         self.base = Some(base);
         self.history.start_comparing(&|path| {
             let bytes = today
@@ -101,7 +101,7 @@ impl Linter<'_> {
     pub(super) fn render<'d>(
         &self,
         discovery: &'d Discovery,
-    ) -> (Rendered<'d>, Vec<kinds::FileScan>) {
+    ) -> (RenderedProject<'d>, Vec<kinds::FileScan>) {
         for source in discovery.sources.iter().filter(|source| source.is_stdin()) {
             if let Some(path) = &source.project_path
                 && let Ok(text) = source.read()
@@ -132,7 +132,7 @@ impl Linter<'_> {
                     mem::take(&mut reading.resources),
                 ))
             });
-        let rendered = Rendered::new(self, &discovery.project, &discovery.charts, files);
+        let rendered = RenderedProject::new(self, &discovery.project, &discovery.charts, files);
         (rendered, readings)
     }
 
@@ -146,7 +146,7 @@ impl Linter<'_> {
         observer: &Observer<'_, T>,
     ) -> (ReportBuilder, Vec<T>) {
         let (needed, around) = requested.partition(sets, self.history.is_enabled());
-        let charts = Charts::of(project.discovery, self.charts_in.as_deref());
+        let charts = ChartConstraints::of(project.discovery, self.charts_in.as_deref());
         let check_one = |file_set: &&FileSet| {
             let inputs = read(project, file_set);
             let file_set = &*charts.constrain(file_set, &inputs);
@@ -199,7 +199,7 @@ impl Linter<'_> {
                 .for_each(|existing| results.add_existing(existing));
         }
         results.add_included(self.lint_included(project));
-        results.add(coverage::of_unread(self, project.discovery));
+        results.add(coverage::unread_coverage(self, project.discovery));
         (results, seen)
     }
 }

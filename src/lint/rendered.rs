@@ -8,8 +8,8 @@ use seaworthy_base::files::ProjectFiles;
 use seaworthy_base::finding::FilePurpose;
 use seaworthy_base::span::SourceId;
 use seaworthy_project::render::{
-    Candidate, RenderCache, Renderer, Rendering, Repositories, Resource, Root, Settings, Start,
-    Unit, ValuesFile,
+    Candidate, RenderCache, RenderSettings, Renderer, Rendering, RenderingNode, Repositories,
+    Resource, Root, StartKind, ValuesFile,
 };
 use seaworthy_project::source::{Project, SourceKind, is_kustomization, syntax_of};
 use seaworthy_yaml::Syntax;
@@ -17,11 +17,11 @@ use seaworthy_yaml::Syntax;
 use super::{Input, Linter};
 
 /// Everything that was rendered in one run.
-pub(super) struct Rendered<'p> {
+pub(super) struct RenderedProject<'p> {
     pub(super) project: &'p Project,
-    pub(super) roots: Vec<(Root, Vec<Part>)>,
+    pub(super) roots: Vec<(Root, Vec<SetRendering>)>,
     /// With `enforce`: the bases and the charts, each rendered by itself.
-    pub(super) included: Vec<Part>,
+    pub(super) included: Vec<SetRendering>,
     /// The discovered files by their paths in the project.
     files: FxHashMap<Arc<str>, KnownFile>,
     /// The sources whose objects are checked through renderings, and whether one of those is meant for production.
@@ -38,8 +38,8 @@ pub(super) struct KnownFile {
 
 /// A rendering as a part of a file set.
 #[derive(Clone, Debug)]
-pub(super) struct Part {
-    pub(super) unit: Unit,
+pub(super) struct SetRendering {
+    pub(super) unit: RenderingNode,
     /// The name in findings. It is unique in the run.
     pub(super) name: Arc<str>,
     /// The file that asks for it, as reports show it.
@@ -61,7 +61,7 @@ pub(super) type PurposeOf<'p> = dyn Fn(&str, &str) -> FilePurpose + 'p;
 /// Identifies a rendering in two commits: the file that asks for it, and its Flux or Argo CD object or its values file.
 pub(super) type PartKey = (Arc<str>, String);
 
-impl Part {
+impl SetRendering {
     pub(super) fn key(&self) -> PartKey {
         let owner = self
             .unit
@@ -89,7 +89,7 @@ impl Part {
     }
 }
 
-impl<'p> Rendered<'p> {
+impl<'p> RenderedProject<'p> {
     /// Takes each file with its path in the project and its Flux and Argo CD objects.
     pub(super) fn new(
         linter: &Linter<'_>,
@@ -108,14 +108,14 @@ impl<'p> Rendered<'p> {
             .iter()
             .map(|path| Candidate {
                 path: path.clone(),
-                start: Some(Start::Chart),
+                start: Some(StartKind::Chart),
                 resources: Vec::new(),
             })
             .collect();
         for (path, file, resources) in found {
             let start = match file.kind {
-                SourceKind::Kustomization => Some(Start::Kustomization),
-                _ => (!resources.is_empty()).then_some(Start::Manifests),
+                SourceKind::Kustomization => Some(StartKind::Kustomization),
+                _ => (!resources.is_empty()).then_some(StartKind::Manifests),
             };
             candidates.push(Candidate {
                 path: path.clone(),
@@ -135,11 +135,11 @@ impl<'p> Rendered<'p> {
                 .unwrap_or_else(|| seaworthy_project::source::shown(file)),
             text: text.clone(),
         });
-        let settings = Settings {
+        let settings = RenderSettings {
             helm_version: linter.helm_version,
             values: values.collect(),
             kube_version: version.map(ToString::to_string),
-            ..Settings::default()
+            ..RenderSettings::default()
         };
         let own_cache = RenderCache::default();
         let renderer = Renderer::new(project, &settings, linter.cache.unwrap_or(&own_cache));
@@ -154,7 +154,7 @@ impl<'p> Rendered<'p> {
     }
 
     /// Renders texts that are not on disk, such as the examples of a rule. `project` is empty.
-    pub(super) fn of_texts(linter: &Linter<'_>, project: &'p Project, inputs: &[Input]) -> Self {
+    pub(super) fn from_texts(linter: &Linter<'_>, project: &'p Project, inputs: &[Input]) -> Self {
         let files = inputs.iter().zip(0..).filter_map(|(input, id)| {
             let is_kustomization = is_kustomization(std::path::Path::new(&*input.path));
             let text = input
@@ -192,7 +192,7 @@ impl<'p> Rendered<'p> {
     }
 
     fn add(&mut self, mut root: Root, linter: &Linter<'_>) {
-        let mut parts: Vec<Part> = Vec::new();
+        let mut parts: Vec<SetRendering> = Vec::new();
         for unit in root.units.drain(..) {
             let rendering = &unit.rendering;
 
@@ -219,13 +219,13 @@ impl<'p> Rendered<'p> {
                     .is_some_and(|directory| self.project.is_requested(directory))
                 || parent.is_some_and(|parent| parent.is_requested)
                 || requested.peek().is_some() && !requested.any(is_manifest);
-            let mut part = Part {
+            let mut part = SetRendering {
                 name: Arc::default(),
                 file: self.shown(file),
                 purpose: FilePurpose::default(),
                 is_requested,
                 is_replaced: false,
-                starts_at_chart: root.start == Start::Chart,
+                starts_at_chart: root.start == StartKind::Chart,
                 was_unbuilt: false,
                 unit,
             };
@@ -273,9 +273,13 @@ impl<'p> Rendered<'p> {
     }
 
     /// Renders each requested chart, and the kustomizations that are only rendered as a part of others.
-    fn render_included(&self, renderer: &Renderer<'_>, candidates: &[Candidate]) -> Vec<Part> {
+    fn render_included(
+        &self,
+        renderer: &Renderer<'_>,
+        candidates: &[Candidate],
+    ) -> Vec<SetRendering> {
         let tops = self.roots.iter().filter(|(root, parts)| {
-            root.start != Start::Chart && parts.iter().any(|part| part.unit.owner.is_none())
+            root.start != StartKind::Chart && parts.iter().any(|part| part.unit.owner.is_none())
         });
         let tops: FxHashSet<_> = tops.map(|(root, _)| &root.files[0]).collect();
         let paths = candidates.iter().map(|candidate| &candidate.path);
@@ -288,8 +292,8 @@ impl<'p> Rendered<'p> {
         let renderings = paths.iter().zip(renderer.each_alone(&paths));
         let parts = renderings.filter_map(|(path, rendering)| {
             let file = self.files.get(*path)?;
-            Some(Part {
-                unit: Unit {
+            Some(SetRendering {
+                unit: RenderingNode {
                     rendering,
                     owner: None,
                     parent: None,
@@ -310,7 +314,7 @@ impl<'p> Rendered<'p> {
     /// Gives each part the shortest name that no other part has.
     fn name_parts(&mut self) {
         let project = self.project;
-        let names = |root: &Root, part: &Part| {
+        let names = |root: &Root, part: &SetRendering| {
             let start = project.shown(root.directory());
             let directory = part
                 .unit
@@ -336,7 +340,7 @@ impl<'p> Rendered<'p> {
                     || {
                         vec![format!(
                             "`{start}`{}",
-                            if root.start == Start::Chart {
+                            if root.start == StartKind::Chart {
                                 " with its defaults"
                             } else {
                                 ""
@@ -395,7 +399,7 @@ impl<'p> Rendered<'p> {
         self.consumed.contains_key(&id)
     }
 
-    pub(super) fn parts(&self) -> impl Iterator<Item = &Part> {
+    pub(super) fn parts(&self) -> impl Iterator<Item = &SetRendering> {
         self.roots.iter().flat_map(|(_, parts)| parts)
     }
 
@@ -403,7 +407,7 @@ impl<'p> Rendered<'p> {
     pub(super) fn complete(
         &self,
         sources: &[SourceId],
-        parts: &[Part],
+        parts: &[SetRendering],
         purpose_of: &PurposeOf<'_>,
         inputs: &mut Vec<Input>,
     ) {
@@ -425,7 +429,7 @@ impl<'p> Rendered<'p> {
     /// Many parts can share one large file, so only its first input in a set has the text.
     fn inputs(
         &self,
-        part: &Part,
+        part: &SetRendering,
         purpose_of: &PurposeOf<'_>,
         seen: &mut FxHashMap<Arc<str>, FilePurpose>,
     ) -> Vec<Input> {
@@ -467,7 +471,7 @@ impl<'p> Rendered<'p> {
     }
 
     /// The files of the parts whose findings the user wants, as reports show them.
-    pub(super) fn requested_files(&self, parts: &[Part]) -> FxHashSet<Arc<str>> {
+    pub(super) fn requested_files(&self, parts: &[SetRendering]) -> FxHashSet<Arc<str>> {
         let files = parts
             .iter()
             .flat_map(|part| &part.unit.rendering.output.files);

@@ -1,7 +1,7 @@
 //! Merges the results of all file sets into one sorted report.
 
 use rustc_hash::FxHashSet;
-use seaworthy_base::finding::{Coverage, Entry, Finding, Report};
+use seaworthy_base::finding::{Coverage, FileCoverage, Finding, Report};
 
 use super::directives::{
     Used, {self},
@@ -17,7 +17,7 @@ pub(super) struct ReportBuilder {
 
     existing: ObjectIndex,
 
-    entries: Vec<Entry>,
+    entries: Vec<FileCoverage>,
     used: FxHashSet<Used>,
     users: merge::Users,
     secrets: Secrets,
@@ -94,7 +94,7 @@ impl ReportBuilder {
             is_same
         });
         findings.retain(|finding| !directives::is_used_elsewhere(finding, &self.used));
-        entries.sort_by(|left: &Entry, right| order(left).cmp(&order(right)));
+        entries.sort_by(|left: &FileCoverage, right| order(left).cmp(&order(right)));
         entries.dedup_by(|later, first| is_same_input(first, later));
         report.coverage = Coverage { entries };
         report
@@ -106,7 +106,7 @@ impl ReportBuilder {
 }
 
 /// For one path, gaps come first, and then the entry with the most objects.
-fn order(entry: &Entry) -> impl Ord + '_ {
+fn order(entry: &FileCoverage) -> impl Ord + '_ {
     (
         &entry.path,
         !entry.set.is_empty(),
@@ -117,7 +117,7 @@ fn order(entry: &Entry) -> impl Ord + '_ {
 }
 
 /// Merges the entries of a file that is in several sets.
-fn is_same_input(first: &mut Entry, later: &Entry) -> bool {
+fn is_same_input(first: &mut FileCoverage, later: &FileCoverage) -> bool {
     let was_read = !first.set.is_empty() && !later.set.is_empty();
     let same = first.path == later.path && (was_read || first.reason == later.reason);
     if same && (later.objects > 0 || first.objects == 0) && !first.set.ends_with(&*later.set) {

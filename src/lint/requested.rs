@@ -9,12 +9,12 @@ use seaworthy_project::source::Discovery;
 
 use super::SetResult;
 use super::file_set::FileSet;
-use super::rendered::Rendered;
+use super::rendered::RenderedProject;
 
 /// The files that the user wants findings for.
 pub(super) struct RequestedPaths<'d> {
     discovery: &'d Discovery,
-    rendered: &'d Rendered<'d>,
+    rendered: &'d RenderedProject<'d>,
     /// `None` if all files are requested.
     paths: Option<FxHashSet<&'d str>>,
     /// Which sources the progress bar has counted.
@@ -22,7 +22,7 @@ pub(super) struct RequestedPaths<'d> {
 }
 
 impl<'d> RequestedPaths<'d> {
-    pub(super) fn of(discovery: &'d Discovery, rendered: &'d Rendered<'d>) -> Self {
+    pub(super) fn of(discovery: &'d Discovery, rendered: &'d RenderedProject<'d>) -> Self {
         let sources = discovery.sources.iter();
         let requested = sources.clone().filter(|source| source.is_requested);
         let is_all = discovery.project.is_requested("")

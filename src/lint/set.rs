@@ -6,10 +6,11 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 use seaworthy_api::CustomKinds;
-use seaworthy_base::finding::{Class, Concern, Confidence, Entry, FileSetInfo, Outcome, Violation};
+use seaworthy_base::finding::{
+    Concern, Confidence, FileCoverage, FileSetInfo, Outcome, RuleClass, Violation,
+};
 use seaworthy_base::span::{Location, SourceId};
-use seaworthy_engine::engine::Engine;
-use seaworthy_engine::{Reads, Rule, RuleViolation};
+use seaworthy_engine::{Engine, Reads, Rule, RuleViolation};
 use seaworthy_model::change::Deployer;
 use seaworthy_model::{ChartValues, ComponentViews, ObjectSet};
 use seaworthy_project::source::SourceKind;
@@ -22,7 +23,7 @@ use super::load::{as_written, describe_renderings, object_set, values_files};
 use super::mask::Secrets;
 use super::object_index::ObjectIndex;
 use super::purpose::Purposes;
-use super::rendered::Rendered;
+use super::rendered::RenderedProject;
 use super::source_map::SourceMap;
 use super::unbuilt::PendingChanges;
 use super::{
@@ -31,7 +32,7 @@ use super::{
 };
 
 /// Passes a set to a [`super::Observer`].
-pub(super) type Show<'s> = dyn FnMut(&ObjectSet<'_>, &str, &PlaceOf<'_>) + 's;
+pub(super) type ShowSet<'s> = dyn FnMut(&ObjectSet<'_>, &str, &PlaceOf<'_>) + 's;
 
 /// Checks the texts as one set. In a directory of alternatives, each file is checked alone.
 pub(super) fn lint(
@@ -40,8 +41,8 @@ pub(super) fn lint(
     inputs: &[Input],
     trees: &[Tree],
     custom: Arc<CustomKinds>,
-    (rendered, purposes): (&Rendered<'_>, &Purposes<'_>),
-    show: &mut Show<'_>,
+    (rendered, purposes): (&RenderedProject<'_>, &Purposes<'_>),
+    show: &mut ShowSet<'_>,
 ) -> SetResult {
     if file_set.grouped_by == GroupedBy::RemoteChange {
         return lint_remote_change(
@@ -122,7 +123,7 @@ pub(super) fn lint(
     outcome.used = builder.used();
 
     outcome.existing = index_of(linter, &set, &map);
-    outcome.entries = coverage::of_set(inputs, trees, &set, &not_evaluated, &name, &map);
+    outcome.entries = coverage::set_coverage(inputs, trees, &set, &not_evaluated, &name, &map);
     outcome.entries.extend(diagnostics::gaps(&map, inputs));
     outcome
         .entries
@@ -186,7 +187,7 @@ fn index_of(linter: &Linter<'_>, set: &ObjectSet<'_>, map: &SourceMap<'_>) -> Ob
 }
 
 /// Each file that a rendering of the set uses, with the name of that rendering.
-fn users_of(file_set: &FileSet, rendered: &Rendered<'_>) -> Vec<(Arc<str>, Arc<str>)> {
+fn users_of(file_set: &FileSet, rendered: &RenderedProject<'_>) -> Vec<(Arc<str>, Arc<str>)> {
     let users = file_set.parts.iter().flat_map(|part| {
         part.unit
             .rendering
@@ -204,7 +205,7 @@ fn lint_remote_change(
     inputs: &[Input],
     trees: &[Tree],
     custom: Arc<CustomKinds>,
-    (rendered, purposes): (&Rendered<'_>, &Purposes<'_>),
+    (rendered, purposes): (&RenderedProject<'_>, &Purposes<'_>),
 ) -> SetResult {
     let map = SourceMap::new(rendered, &file_set.parts, inputs, file_set.sources.len());
     let is_remote = |source| {
@@ -262,7 +263,8 @@ fn violations(
             || map.owner(found.location.source).is_none()
     });
     found.retain(|(rule, found)| {
-        linter.rules[*rule].file.class != Some(Class::Conflict) || !collides_with_itself(set, found)
+        linter.rules[*rule].file.class != Some(RuleClass::Conflict)
+            || !collides_with_itself(set, found)
     });
     if !linter.selects_all() {
         let is_enforced = |(rule, found): &RuleViolation| {
@@ -293,7 +295,7 @@ fn violations(
 }
 
 /// Describes the set for `--explain-set`; `None` if no file of the set was checked.
-fn describe(set: Arc<str>, why: String, entries: &[Entry]) -> Option<FileSetInfo> {
+fn describe(set: Arc<str>, why: String, entries: &[FileCoverage]) -> Option<FileSetInfo> {
     let checked = entries
         .iter()
         .filter(|entry| entry.outcome == Outcome::Linted);

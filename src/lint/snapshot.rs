@@ -28,7 +28,7 @@ pub(super) struct Snapshot {
     /// The objects that were rendered.
     pub(super) deployed: Vec<ObjectName>,
     pub(super) incomplete_parts: FxHashSet<(Arc<str>, u64)>,
-    texts: Vec<Text>,
+    texts: Vec<SnapshotText>,
     manifests: Vec<Manifest>,
     appliers: FxHashMap<SourceId, usize>,
     incomplete: FxHashMap<Option<usize>, String>,
@@ -36,7 +36,7 @@ pub(super) struct Snapshot {
 
 /// A file or rendering that has objects.
 #[derive(Debug)]
-struct Text {
+struct SnapshotText {
     source: SourceId,
     path: Arc<str>,
     syntax: Syntax,
@@ -67,7 +67,7 @@ impl Snapshot {
         place: &PlaceOf<'_>,
     ) -> Self {
         let mut indices = 0..;
-        let texts = by_text(inputs, set).map(|(input, objects)| Text {
+        let texts = by_text(inputs, set).map(|(input, objects)| SnapshotText {
             source: objects[0].source,
             path: input.path.clone(),
             syntax: input.syntax,

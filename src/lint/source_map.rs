@@ -1,18 +1,18 @@
 //! Maps locations in rendered text to the characters that the user can edit.
 
 use rustc_hash::FxHashMap;
-use seaworthy_base::finding::{Class, Label, Violation};
+use seaworthy_base::finding::{Label, RuleClass, Violation};
 use seaworthy_base::span::{Location, OriginId, OriginRole, SourceId, Span, narrow};
 use seaworthy_model::ObjectSet;
 use seaworthy_project::render::Rendering;
 use seaworthy_yaml::Node;
 
 use super::Input;
-use super::rendered::{Part, Rendered};
+use super::rendered::{RenderedProject, SetRendering};
 
 /// The origins of the rendered texts of one set. All locations refer to the inputs of that set.
 pub(super) struct SourceMap<'a> {
-    pub(super) rendered: &'a Rendered<'a>,
+    pub(super) rendered: &'a RenderedProject<'a>,
     /// Sorted by source.
     pub(super) texts: Vec<MappedText<'a>>,
 }
@@ -20,7 +20,7 @@ pub(super) struct SourceMap<'a> {
 /// A rendered text among the inputs. The files of its origins follow it.
 pub(super) struct MappedText<'a> {
     pub(super) source: SourceId,
-    pub(super) part: &'a Part,
+    pub(super) part: &'a SetRendering,
     pub(super) rendering: &'a Rendering,
     inputs: &'a [Input],
     /// For each of its files, the input that has the text.
@@ -29,7 +29,7 @@ pub(super) struct MappedText<'a> {
 
 /// One of the places that a piece of rendered text came from.
 #[derive(Clone, Copy)]
-pub(super) struct Link {
+pub(super) struct OriginLink {
     pub(super) location: Location,
     pub(super) role: OriginRole,
 }
@@ -37,8 +37,8 @@ pub(super) struct Link {
 impl<'a> SourceMap<'a> {
     /// `first` is the index of the input of the first part.
     pub(super) fn new(
-        rendered: &'a Rendered<'a>,
-        parts: &'a [Part],
+        rendered: &'a RenderedProject<'a>,
+        parts: &'a [SetRendering],
         inputs: &'a [Input],
         mut first: usize,
     ) -> Self {
@@ -108,8 +108,8 @@ impl<'a> SourceMap<'a> {
         };
         let ranges = text.rendering.output.origins.overlapping(location.span);
         let links = ranges.flat_map(|range| text.chain(range, location.span));
-        let is_action = |link: &Link| {
-            let before = text.written(Location {
+        let is_action = |link: &OriginLink| {
+            let before = text.text_at(Location {
                 span: Span {
                     start: 0,
                     end: link.location.span.start,
@@ -144,13 +144,13 @@ impl<'a> SourceMap<'a> {
         set: &ObjectSet<'_>,
         violation: &mut Violation,
         is_about_name: bool,
-        class: Option<Class>,
+        class: Option<RuleClass>,
     ) -> Vec<Location> {
         let mut covered = vec![violation.location];
         let Some(text) = self.owner(violation.location.source) else {
             return covered;
         };
-        let mut links = vec![Link {
+        let mut links = vec![OriginLink {
             location: violation.location,
             role: OriginRole::Template,
         }];
@@ -204,7 +204,7 @@ impl<'a> SourceMap<'a> {
             .retyped
             .iter()
             .any(|at| text.locate(*at) == violation.location)
-            && class == Some(Class::Value)
+            && class == Some(RuleClass::Value)
         {
             violation.help = Some(
                 "Flux drops these quotes; put them into the variable instead: `PORT: '\"8080\"'`"
@@ -256,7 +256,7 @@ impl MappedText<'_> {
         text.unwrap_or_default()
     }
 
-    pub(super) fn written(&self, location: Location) -> &str {
+    pub(super) fn text_at(&self, location: Location) -> &str {
         self.file(location)
             .get(location.span.range())
             .unwrap_or_default()
@@ -308,7 +308,7 @@ impl MappedText<'_> {
     /// The places that a span came from, the last writer first.
     ///
     /// If it has several parts, values count before templates, and the last value wins: the tag of `repository:tag`.
-    pub(super) fn links(&self, span: Span) -> Vec<Link> {
+    pub(super) fn links(&self, span: Span) -> Vec<OriginLink> {
         let span = span.first_line(&self.rendering.output.text);
         let chains = self
             .rendering
@@ -317,7 +317,7 @@ impl MappedText<'_> {
             .overlapping(span)
             .map(|range| self.chain(range, span));
         // The user's values count before the defaults of the chart, and those before a downloaded chart.
-        let rank = |chain: &[Link]| {
+        let rank = |chain: &[OriginLink]| {
             let value = chain
                 .first()
                 .filter(|link| link.role == OriginRole::Value)?
@@ -338,7 +338,7 @@ impl MappedText<'_> {
             .unwrap_or_default()
     }
 
-    fn chain(&self, (range, id): (Span, OriginId), span: Span) -> Vec<Link> {
+    fn chain(&self, (range, id): (Span, OriginId), span: Span) -> Vec<OriginLink> {
         let inner = Span {
             start: span.start.saturating_sub(range.start),
             end: span.end.min(range.end).saturating_sub(range.start),
@@ -349,11 +349,11 @@ impl MappedText<'_> {
             let is_searched = range.len() <= 16 * location.span.len().max(256);
             if !span.contains(range)
                 && is_searched
-                && let Some(found) = narrow(self.output(range), inner, self.written(location))
+                && let Some(found) = narrow(self.output(range), inner, self.text_at(location))
             {
                 location.span = found.after(location.span.start);
             }
-            Link {
+            OriginLink {
                 location,
                 role: origin.role,
             }
@@ -378,13 +378,13 @@ impl MappedText<'_> {
         let is_copy = matches!(
             origin.role,
             OriginRole::Manifest | OriginRole::Patch | OriginRole::Template
-        ) && self.written(self.locate(origin.location)) == self.output(range);
+        ) && self.text_at(self.locate(origin.location)) == self.output(range);
         Some(self.chain((range, id), span).first()?.location)
             .filter(|at| is_copy && !self.is_downloaded(*at))
     }
 
     /// The patch that removed a missing field.
-    fn removal(&self, root: Node<'_>, violation: &Violation) -> Option<Link> {
+    fn removal(&self, root: Node<'_>, violation: &Violation) -> Option<OriginLink> {
         let field = violation
             .missing
             .as_ref()
@@ -408,14 +408,14 @@ impl MappedText<'_> {
             .removals
             .iter()
             .find(|removal| removal.key == *field && is_parent(removal.parent))?;
-        Some(Link {
+        Some(OriginLink {
             location: self.locate(removal.location),
             role: OriginRole::Patch,
         })
     }
 
     /// Finds the definition of the object or container whose `name` is at this span. Prefixes, helpers and values only name it.
-    fn named_item(&self, span: Span, links: &[Link]) -> Option<Link> {
+    fn named_item(&self, span: Span, links: &[OriginLink]) -> Option<OriginLink> {
         let before = self
             .output(Span {
                 start: 0,
@@ -428,7 +428,7 @@ impl MappedText<'_> {
             .iter()
             .rfind(|link| link.role == OriginRole::Manifest)
             .or(keys.first())?;
-        let follows_key = |link: &&Link| {
+        let follows_key = |link: &&OriginLink| {
             link.location.source == key.location.source
                 && link.location.span.start.wrapping_sub(key.location.span.end) < 8
         };

@@ -6,18 +6,22 @@ use super::Linter;
 use super::directives::{
     UNUSED, {self},
 };
-use super::finding_builder::of_rule;
+use super::finding_builder::bare_finding;
 use crate::config::{AcceptedWord, IgnoreEntry, Policy};
 
 /// Reports every selector as unused that could be. The report builder drops the findings for those that were used.
 pub(super) fn findings(linter: &Linter<'_>) -> Vec<Finding> {
     let policies = linter.policies.iter();
     let all = policies.flat_map(|policy| policy.accepted().map(move |accepted| (policy, accepted)));
-    all.flat_map(|(policy, accepted)| of_accepted(linter, policy, accepted))
+    all.flat_map(|(policy, accepted)| unused_ignore_findings(linter, policy, accepted))
         .collect()
 }
 
-fn of_accepted(linter: &Linter<'_>, policy: &Policy, accepted: &IgnoreEntry) -> Vec<Finding> {
+fn unused_ignore_findings(
+    linter: &Linter<'_>,
+    policy: &Policy,
+    accepted: &IgnoreEntry,
+) -> Vec<Finding> {
     let until = accepted.until.as_ref();
     if let Some((_, place)) = until.filter(|_| accepted.is_expired(linter.today)) {
         let message = format!("suppression expired after `{}`", marked(place));
@@ -69,7 +73,7 @@ fn finding(
     is_wanted.then(|| Finding {
         case: Some(case.into()),
         help: help.map(Into::into),
-        ..of_rule(linter, rule, violation, severity, place.clone())
+        ..bare_finding(linter, rule, violation, severity, place.clone())
     })
 }
 

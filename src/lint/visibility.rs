@@ -62,17 +62,17 @@ fn hidden(
 
 /// The table of `docs/how-findings-are-made.md`.
 pub(super) fn matters_in(purpose: Purpose, finding: &Finding) -> bool {
-    use Concern::{Disclosure, Fitness, Function, Syntax};
+    use Concern::{Disclosure, Function, Readiness, Syntax};
     use Purpose::{Production, Sample, Template, TestData, Unused, Vendored};
 
     finding.facts.is_enforced
         || match (purpose, finding.facts.concern) {
             (Production, _) => true,
             (Sample | Vendored, Syntax | Function) => finding.severity == Severity::Error,
-            (Sample | Vendored, Fitness) => false,
+            (Sample | Vendored, Readiness) => false,
             (Template, Syntax) => false,
             (Template, Function) => !finding.facts.is_unfilled,
-            (Template, Fitness) => true,
+            (Template, Readiness) => true,
             (Sample | Vendored | Template | Unused, Disclosure) => true,
             (Unused | TestData, _) => false,
         }

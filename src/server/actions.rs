@@ -9,8 +9,8 @@ use seaworthy_engine::fix::{self};
 use seaworthy_project::source::resolved;
 use serde_json::{Value, json};
 
-use super::client::{Client, FIX_ALL, QUICK_FIX, Range};
-use super::workspace::{Project, Workspace};
+use super::client::{Client, FIX_ALL, LspRange, QUICK_FIX};
+use super::workspace::{OpenProject, Workspace};
 use super::{diagnostics, suppression};
 use crate::fixer::Fixer;
 
@@ -22,7 +22,7 @@ pub(super) fn quick_fixes(
     workspace: &Workspace,
     client: &Client,
     path: &Path,
-    mut range: Range,
+    mut range: LspRange,
 ) -> Vec<Value> {
     let Some((project, file)) = workspace.result(path) else {
         return Vec::new();
@@ -40,8 +40,9 @@ pub(super) fn quick_fixes(
         .filter_map(|finding| Some((finding, suppression(workspace, client, path, finding)?)));
     let complete = |(finding, mut action): (&Finding, Value)| {
         action["kind"] = QUICK_FIX.into();
-        action["diagnostics"] =
-            json!([diagnostics::of_finding(workspace, client, project, finding)]);
+        action["diagnostics"] = json!([diagnostics::finding_diagnostic(
+            workspace, client, project, finding
+        )]);
         action
     };
     fixes.chain(suppressions).map(complete).collect()
@@ -82,7 +83,7 @@ pub(super) fn fix_all(workspace: &mut Workspace, client: &Client, path: &Path) -
 fn fix(
     workspace: &Workspace,
     client: &Client,
-    project: &Project,
+    project: &OpenProject,
     finding: &Finding,
 ) -> Option<Value> {
     let fix = finding.fix.as_ref()?;
@@ -115,7 +116,8 @@ fn suppression(
     finding: &Finding,
 ) -> Option<Value> {
     let text = &workspace.document(path)?.text;
-    let suppression::Comment { at, before, after } = suppression::comment(path, text, finding)?;
+    let suppression::SuppressionLine { at, before, after } =
+        suppression::comment(path, text, finding)?;
     let range = client.range_between(Lines::new(text).positions(at));
     let title = format!("Ignore `{}` here", finding.rule);
     if client.asks_for_reason {
@@ -135,7 +137,7 @@ fn suppression(
 fn workspace_edit(
     workspace: &Workspace,
     client: &Client,
-    edits: impl IntoIterator<Item = (PathBuf, Range, String)>,
+    edits: impl IntoIterator<Item = (PathBuf, LspRange, String)>,
 ) -> Value {
     let mut files = BTreeMap::<_, Vec<_>>::new();
     for (path, range, text) in edits {

@@ -20,14 +20,14 @@ pub(super) struct Client {
     pub(super) has_versioned_edits: bool,
     /// Whether it implements the command `seaworthy.ignore`, as the VS Code extension does.
     pub(super) asks_for_reason: bool,
-    pub(super) settings: Settings,
+    pub(super) settings: EditorSettings,
     counts_utf8: bool,
 }
 
 /// See `docs/editors.md`.
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub(super) struct Settings {
+pub(super) struct EditorSettings {
     show_info: bool,
     show_possible: bool,
     pub(super) yaml_language_server: Overlap,
@@ -47,18 +47,18 @@ pub(super) enum Overlap {
 
 /// Both numbers start at 0.
 #[derive(Clone, Copy, PartialEq, PartialOrd, Deserialize, Serialize)]
-pub(super) struct Position {
+pub(super) struct LspPosition {
     pub(super) line: u32,
     pub(super) character: u32,
 }
 
 #[derive(Clone, Copy, Deserialize, Serialize)]
-pub(super) struct Range {
-    pub(super) start: Position,
-    pub(super) end: Position,
+pub(super) struct LspRange {
+    pub(super) start: LspPosition,
+    pub(super) end: LspPosition,
 }
 
-impl Range {
+impl LspRange {
     pub(super) fn touches(self, other: Self) -> bool {
         self.start <= other.end && other.start <= self.end
     }
@@ -82,7 +82,7 @@ impl Client {
             has_markdown: lists("/textDocument/hover/contentFormat", "markdown"),
             has_versioned_edits: has("/workspace/workspaceEdit/documentChanges"),
             asks_for_reason: has("/experimental/askForReason"),
-            settings: Settings::default(),
+            settings: EditorSettings::default(),
             counts_utf8: lists("/general/positionEncodings", "utf-8"),
         }
     }
@@ -92,7 +92,7 @@ impl Client {
         let settings = settings.get("seaworthy").unwrap_or(settings);
         let names = ["showInfo", "showPossible", "yamlLanguageServer"];
         if names.iter().any(|name| settings.get(name).is_some()) {
-            self.settings = Settings::deserialize(settings)?;
+            self.settings = EditorSettings::deserialize(settings)?;
         }
         Ok(())
     }
@@ -132,19 +132,19 @@ impl Client {
         .writes(finding)
     }
 
-    pub(super) fn range(&self, location: &ResolvedLocation) -> Range {
+    pub(super) fn range(&self, location: &ResolvedLocation) -> LspRange {
         self.range_between((location.start, location.end))
     }
 
     pub(super) fn range_between(
         &self,
         (start, end): (finding::Position, finding::Position),
-    ) -> Range {
-        let position = |at: finding::Position| Position {
+    ) -> LspRange {
+        let position = |at: finding::Position| LspPosition {
             line: at.line.saturating_sub(1),
             character: if self.counts_utf8 { at.utf8 } else { at.utf16 }.saturating_sub(1),
         };
-        Range {
+        LspRange {
             start: position(start),
             end: position(end),
         }

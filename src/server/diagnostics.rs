@@ -7,16 +7,16 @@ use seaworthy_report::markdown::cell;
 use seaworthy_rules::embedded;
 use serde_json::{Value, json};
 
-use super::client::{Client, Overlap, Range};
+use super::client::{Client, LspRange, Overlap};
 use super::suppression::is_template;
-use super::workspace::{Project, Workspace};
+use super::workspace::{OpenProject, Workspace};
 
 const SCHEMA_RULES: [&str; 3] = ["field-unknown", "schema-violated", "scalar-type-ambiguous"];
 
 /// `DiagnosticTag.Deprecated`: editors strike the text through.
 const DEPRECATED: u8 = 2;
 
-pub(super) fn of_file(workspace: &Workspace, client: &Client, path: &Path) -> Vec<Value> {
+pub(super) fn file_diagnostics(workspace: &Workspace, client: &Client, path: &Path) -> Vec<Value> {
     let Some((project, file)) = workspace.result(path) else {
         return Vec::new();
     };
@@ -28,7 +28,7 @@ pub(super) fn of_file(workspace: &Workspace, client: &Client, path: &Path) -> Ve
         .collect();
     let findings = shown.iter().filter(|finding| !is_covered(finding, covered));
     let mut items: Vec<_> = findings
-        .map(|finding| of_finding(workspace, client, project, finding))
+        .map(|finding| finding_diagnostic(workspace, client, project, finding))
         .collect();
     items.extend(file.problems.iter().map(|problem| {
         let lines: Vec<_> = [&*problem.message]
@@ -56,10 +56,10 @@ pub(super) fn of_file(workspace: &Workspace, client: &Client, path: &Path) -> Ve
     items
 }
 
-pub(super) fn of_finding(
+pub(super) fn finding_diagnostic(
     workspace: &Workspace,
     client: &Client,
-    project: &Project,
+    project: &OpenProject,
     finding: &Finding,
 ) -> Value {
     let mut item = diagnostic(
@@ -90,7 +90,7 @@ pub(super) fn hover(
     workspace: &Workspace,
     client: &Client,
     path: &Path,
-    at: Range,
+    at: LspRange,
 ) -> Option<Value> {
     let (project, file) = workspace.result(path)?;
     let is_here =
@@ -145,7 +145,7 @@ fn paragraph(text: &str) -> String {
     lines.collect::<Vec<_>>().join("  \n")
 }
 
-fn diagnostic(range: Range, severity: Severity, message: &str) -> Value {
+fn diagnostic(range: LspRange, severity: Severity, message: &str) -> Value {
     let severity = match severity {
         Severity::Error => 1,
         Severity::Warning => 2,

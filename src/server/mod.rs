@@ -24,10 +24,10 @@ use std::time::Duration;
 use lsp_server::{ErrorCode, Message, Notification, Request, RequestId, Response};
 use serde_json::{Value, json};
 
-use client::{Client, Range};
+use client::{Client, LspRange};
 use workspace::Workspace;
 
-pub use workspace::{Check, Failure};
+pub use workspace::{CheckProject, ProjectFailure};
 
 /// How long the server waits for the next change before it checks.
 const DEBOUNCE: Duration = Duration::from_millis(30);
@@ -42,7 +42,7 @@ const DEBOUNCE: Duration = Duration::from_millis(30);
 pub fn serve(
     mut input: impl BufRead + Send + 'static,
     output: &mut dyn Write,
-    new_check: fn() -> Box<Check>,
+    new_check: fn() -> Box<CheckProject>,
 ) -> io::Result<bool> {
     let (sender, receiver) = mpsc::channel();
     thread::Builder::new().spawn(move || {
@@ -51,7 +51,7 @@ pub fn serve(
     })?;
     let mut server = Server {
         output,
-        state: State::Starting,
+        state: SessionState::Starting,
         client: Client::default(),
         workspace: Workspace::new(new_check),
         published: BTreeMap::new(),
@@ -59,11 +59,11 @@ pub fn serve(
         requests_sent: 0,
     };
     server.run(&receiver)?;
-    Ok(server.state == State::ShutDown)
+    Ok(server.state == SessionState::ShutDown)
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum State {
+enum SessionState {
     Starting,
     Running,
     ShutDown,
@@ -71,7 +71,7 @@ enum State {
 
 struct Server<'o> {
     output: &'o mut dyn Write,
-    state: State,
+    state: SessionState,
     client: Client,
     workspace: Workspace,
     /// The diagnostics that were pushed to the editor, by URI, with the version of the document.
@@ -120,7 +120,9 @@ impl Server<'_> {
                 Some(Message::Notification(notification)) if notification.method == "exit" => {
                     return Ok(());
                 }
-                Some(Message::Notification(notification)) if self.state == State::Running => {
+                Some(Message::Notification(notification))
+                    if self.state == SessionState::Running =>
+                {
                     self.handle(&notification)?;
                     must_publish = true;
                 }
@@ -134,21 +136,21 @@ impl Server<'_> {
         Request { method, params, .. }: &Request,
     ) -> Result<Value, (ErrorCode, String)> {
         let result = match (self.state, method.as_str()) {
-            (State::Starting, "initialize") => Some(self.initialize(params)),
-            (State::Starting, _) => {
+            (SessionState::Starting, "initialize") => Some(self.initialize(params)),
+            (SessionState::Starting, _) => {
                 return Err((
                     ErrorCode::ServerNotInitialized,
                     "send `initialize` first".to_owned(),
                 ));
             }
-            (State::ShutDown, _) | (_, "initialize") => {
+            (SessionState::ShutDown, _) | (_, "initialize") => {
                 return Err((
                     ErrorCode::InvalidRequest,
                     format!("`{method}` is no longer allowed"),
                 ));
             }
             (_, "shutdown") => {
-                self.state = State::ShutDown;
+                self.state = SessionState::ShutDown;
                 Some(Value::Null)
             }
             (_, "textDocument/diagnostic") => self.pull(params),
@@ -170,7 +172,7 @@ impl Server<'_> {
     }
 
     fn initialize(&mut self, params: &Value) -> Value {
-        self.state = State::Running;
+        self.state = SessionState::Running;
         self.client = Client::new(&params["capabilities"]);
         self.configure(&params["initializationOptions"]);
         let mut directories = paths(&params["workspaceFolders"]);
@@ -238,7 +240,7 @@ impl Server<'_> {
 
     fn pull(&mut self, params: &Value) -> Option<Value> {
         let path = self.checked_file(params)?;
-        let items = diagnostics::of_file(&self.workspace, &self.client, &path);
+        let items = diagnostics::file_diagnostics(&self.workspace, &self.client, &path);
         let report = json!({"kind": "full", "items": items});
         if !items.is_empty() {
             self.pulled.insert(self.workspace.uri(&path), items);
@@ -253,7 +255,7 @@ impl Server<'_> {
             &self.workspace,
             &self.client,
             &path,
-            Range { start: at, end: at },
+            LspRange { start: at, end: at },
         );
         Some(hover.unwrap_or_default())
     }
@@ -283,7 +285,7 @@ impl Server<'_> {
 
     /// Sends the diagnostics that have changed. Editors pull only open files, so all others are always pushed.
     fn publish(&mut self) -> io::Result<()> {
-        if self.state != State::Running {
+        if self.state != SessionState::Running {
             return Ok(());
         }
         self.workspace.check();
@@ -295,7 +297,7 @@ impl Server<'_> {
         }
         let (mut pushed, mut pulled) = (BTreeMap::new(), BTreeMap::new());
         for path in self.workspace.files() {
-            let items = diagnostics::of_file(&self.workspace, &self.client, path);
+            let items = diagnostics::file_diagnostics(&self.workspace, &self.client, path);
             let (uri, document) = (self.workspace.uri(path), self.workspace.document(path));
             if items.is_empty() {
                 continue;

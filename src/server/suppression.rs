@@ -9,14 +9,14 @@ use seaworthy_project::source::{shown, syntax_of};
 use seaworthy_yaml::{Kind, Syntax, Tree};
 
 /// A line to insert. The reason goes between its two parts.
-pub(super) struct Comment {
+pub(super) struct SuppressionLine {
     pub(super) at: Span,
     pub(super) before: String,
     pub(super) after: String,
 }
 
 /// Returns the comment that suppresses a finding. `None` in JSON, in invalid YAML, and inside a template action.
-pub(super) fn comment(path: &Path, text: &str, finding: &Finding) -> Option<Comment> {
+pub(super) fn comment(path: &Path, text: &str, finding: &Finding) -> Option<SuppressionLine> {
     let mut start = line_start(text, finding.place.start.byte)?;
     let (mut open, mut close, mut directive) = ("#", "", "ignore");
     if is_template(path) {
@@ -57,7 +57,7 @@ pub(super) fn comment(path: &Path, text: &str, finding: &Finding) -> Option<Comm
     }
     let indent: String = text[start..].chars().take_while(|c| *c == ' ').collect();
     let newline = if text.contains("\r\n") { "\r\n" } else { "\n" };
-    Some(Comment {
+    Some(SuppressionLine {
         at: Span::new(start, start),
         before: format!("{indent}{open} seaworthy: {directive}[{}] ", finding.rule),
         after: format!("{close}{newline}"),

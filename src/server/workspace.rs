@@ -15,11 +15,11 @@ use crate::config::Options;
 /// Checks one project in the current directory, as `seaworthy check` does. It can keep caches between calls.
 ///
 /// The flag is false if only buffers have changed since the last call.
-pub type Check = dyn FnMut(&Options, bool) -> Result<Report, Failure>;
+pub type CheckProject = dyn FnMut(&Options, bool) -> Result<Report, ProjectFailure>;
 
 /// Why a project cannot be checked.
 #[derive(Debug, Default)]
-pub struct Failure {
+pub struct ProjectFailure {
     /// The whole reason.
     pub message: String,
     /// The mistakes in the configuration or in custom rules.
@@ -32,23 +32,23 @@ pub(super) struct Workspace {
     pub(super) errors: Vec<String>,
     /// The editor's directories, each with the path by which the editor knows it.
     directories: BTreeMap<PathBuf, PathBuf>,
-    documents: BTreeMap<PathBuf, Document>,
+    documents: BTreeMap<PathBuf, OpenDocument>,
     /// By what is checked: a directory, or a single file outside of any repository.
-    projects: BTreeMap<PathBuf, Project>,
-    new_check: fn() -> Box<Check>,
+    projects: BTreeMap<PathBuf, OpenProject>,
+    new_check: fn() -> Box<CheckProject>,
 }
 
-pub(super) struct Document {
+pub(super) struct OpenDocument {
     uri: String,
     pub(super) version: Option<i64>,
     pub(super) text: Arc<str>,
 }
 
-pub(super) struct Project {
+pub(super) struct OpenProject {
     /// The paths in the report are relative to this directory.
     directory: PathBuf,
     target: PathBuf,
-    check: Box<Check>,
+    check: Box<CheckProject>,
     is_stale: bool,
     has_disk_changed: bool,
     pub(super) report: Report,
@@ -67,7 +67,7 @@ pub(super) struct FileResult {
 }
 
 impl Workspace {
-    pub(super) fn new(new_check: fn() -> Box<Check>) -> Self {
+    pub(super) fn new(new_check: fn() -> Box<CheckProject>) -> Self {
         Self {
             errors: Vec::new(),
             directories: BTreeMap::new(),
@@ -98,7 +98,7 @@ impl Workspace {
         }
         self.documents.insert(
             path,
-            Document {
+            OpenDocument {
                 uri: uri.to_owned(),
                 version,
                 text: text.into(),
@@ -128,7 +128,7 @@ impl Workspace {
             let project = self
                 .projects
                 .entry(root)
-                .or_insert_with_key(|root| Project::new(root, (self.new_check)()));
+                .or_insert_with_key(|root| OpenProject::new(root, (self.new_check)()));
             if project.is_stale {
                 self.errors.extend(project.update(&buffers));
             }
@@ -143,7 +143,7 @@ impl Workspace {
         buffers
     }
 
-    pub(super) fn document(&self, path: &Path) -> Option<&Document> {
+    pub(super) fn document(&self, path: &Path) -> Option<&OpenDocument> {
         self.documents.get(path)
     }
 
@@ -156,12 +156,12 @@ impl Workspace {
     }
 
     /// Returns what was found in a file, from the innermost project that reports on it.
-    pub(super) fn result(&self, path: &Path) -> Option<(&Project, &FileResult)> {
+    pub(super) fn result(&self, path: &Path) -> Option<(&OpenProject, &FileResult)> {
         let mut projects = self.projects.values().rev();
         projects.find_map(|project| Some((project, project.files.get(path)?)))
     }
 
-    pub(super) fn project_mut(&mut self, path: &Path) -> Option<&mut Project> {
+    pub(super) fn project_mut(&mut self, path: &Path) -> Option<&mut OpenProject> {
         self.projects
             .values_mut()
             .rfind(|project| project.files.contains_key(path))
@@ -186,8 +186,8 @@ impl Workspace {
     }
 }
 
-impl Project {
-    fn new(root: &Path, check: Box<Check>) -> Self {
+impl OpenProject {
+    fn new(root: &Path, check: Box<CheckProject>) -> Self {
         let file = root
             .parent()
             .zip(root.file_name())
@@ -218,8 +218,8 @@ impl Project {
     }
 
     /// Checks the project with these texts, and does not keep the result.
-    pub(super) fn check(&mut self, buffers: &Buffers) -> Result<Report, Failure> {
-        let failure = |message| Failure {
+    pub(super) fn check(&mut self, buffers: &Buffers) -> Result<Report, ProjectFailure> {
+        let failure = |message| ProjectFailure {
             message,
             problems: Vec::new(),
         };
@@ -250,7 +250,7 @@ impl Project {
     /// Checks the project. Returns why that failed, unless it failed for the same reason last time.
     fn update(&mut self, buffers: &Buffers) -> Option<String> {
         let (report, failure) = match self.check(buffers) {
-            Ok(report) => (report, Failure::default()),
+            Ok(report) => (report, ProjectFailure::default()),
             Err(failure) => (Report::default(), failure),
         };
         let mut files = BTreeMap::<Arc<str>, FileResult>::new();
@@ -265,7 +265,7 @@ impl Project {
             .coverage
             .entries
             .iter()
-            .filter(|entry| entry.outcome == Outcome::NotUnderstood)
+            .filter(|entry| entry.outcome == Outcome::NotChecked)
         {
             files.entry(entry.path.clone()).or_default().skipped = Some(entry.reason.clone());
         }

@@ -40,7 +40,7 @@ pub(super) fn marks(set: &ObjectSet<'_>, index: usize, marks: &mut Vec<Directive
             }
             .own(marks);
         } else {
-            annotation.of_peer(&key, marks);
+            annotation.add_peer_directive(&key, marks);
         }
     }
 }
@@ -72,7 +72,7 @@ impl Annotation<'_> {
     /// <https://polaris.docs.fairwinds.com/customization/exemptions/>, checkov:
     /// <https://www.checkov.io/2.Basics/Suppressing%20and%20Skipping%20Policies.html>, datree:
     /// <https://hub.datree.io/configuration/suppressing-a-rule>.
-    fn of_peer(&self, key: &str, marks: &mut Vec<Directive>) {
+    fn add_peer_directive(&self, key: &str, marks: &mut Vec<Directive>) {
         let value = self.value.text();
         let (prefix, name) = key.split_once('/').unwrap_or((key, ""));
         let (peer, ids, reason) = match (prefix, name) {
@@ -93,16 +93,16 @@ impl Annotation<'_> {
             ("datree.skip", id) => ("datree", id, &*value),
             _ => return,
         };
-        if matches!(name, "ignore-all" | "exempt") || !wording::words(ids, 0).is_empty() {
+        if matches!(name, "ignore-all" | "exempt") || !wording::split_selectors(ids, 0).is_empty() {
             marks.push(self.directive(ids, reason.trim(), Some(peer)));
         }
     }
 
     fn directive(&self, ids: &str, reason: &str, peer: Option<&'static str>) -> Directive {
         let span = self.value.span();
-        let mut words = wording::words(ids, 0);
+        let mut words = wording::split_selectors(ids, 0);
         for word in &mut words {
-            word.span = self.written(&word.text);
+            word.span = self.span_of_id(&word.text);
         }
         // An annotation without an id is about everything that the other linter checks.
         if words.is_empty() && peer.is_some() {
@@ -123,7 +123,7 @@ impl Annotation<'_> {
     }
 
     /// Finds an ID in the value. If it is escaped, returns the whole value.
-    fn written(&self, word: &str) -> Span {
+    fn span_of_id(&self, word: &str) -> Span {
         let span = self.value.span();
         let text = self.value.source_text().get(span.range());
         let at = text.and_then(|text| text.find(word));

@@ -29,7 +29,7 @@ pub(super) fn marks(
             start,
             location: Location { source, span },
         };
-        let read = comment.own().or_else(|| comment.of_peer());
+        let read = comment.own().or_else(|| comment.peer_directive());
         let Some((reach, directive)) = read else {
             continue;
         };
@@ -141,7 +141,11 @@ impl Comment<'_> {
         let (until, reason) = wording::reason(rest);
         let directive = Directive {
             until,
-            ..self.directive(wording::words(list, self.start + at), &reason, None)
+            ..self.directive(
+                wording::split_selectors(list, self.start + at),
+                &reason,
+                None,
+            )
         };
         Some((reach, directive))
     }
@@ -150,7 +154,7 @@ impl Comment<'_> {
     /// <https://docs.kics.io/latest/running-kics/#using_commands_on_scanned_files_as_comments>, trivy:
     /// <https://trivy.dev/latest/docs/configuration/filtering/#by-inline-comments>, gitleaks:
     /// <https://github.com/gitleaks/gitleaks#gitleaksallow>.
-    fn of_peer(&self) -> Option<(CommentScope, Directive)> {
+    fn peer_directive(&self) -> Option<(CommentScope, Directive)> {
         if let Some(skip) = self.text.strip_prefix("checkov:skip=") {
             let (id, reason) = skip.split_once(':').unwrap_or((skip, ""));
             return Some((CommentScope::Object, self.peer("checkov", id, reason)));
@@ -175,7 +179,11 @@ impl Comment<'_> {
     }
 
     fn peer(&self, peer: &'static str, ids: &str, reason: &str) -> Directive {
-        self.directive(wording::words(ids, self.start), reason.trim(), Some(peer))
+        self.directive(
+            wording::split_selectors(ids, self.start),
+            reason.trim(),
+            Some(peer),
+        )
     }
 
     fn everything(&self, peer: &'static str) -> Directive {

@@ -6,7 +6,7 @@ use seaworthy_base::value::Date;
 use super::{RuleSelector, Until};
 
 /// Splits a comma-separated list. `start` is its byte offset in the source.
-pub(super) fn words(list: &str, start: usize) -> Vec<RuleSelector> {
+pub(super) fn split_selectors(list: &str, start: usize) -> Vec<RuleSelector> {
     let mut words = Vec::new();
     let mut at = start;
     for part in list.split(',') {

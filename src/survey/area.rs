@@ -65,7 +65,7 @@ impl Area {
 
     /// Returns the area of a rule's findings.
     #[must_use]
-    pub fn of_rule(group: &str, rule: &str) -> Self {
+    pub fn for_rule(group: &str, rule: &str) -> Self {
         let is_delivery = || {
             let mut prefixes = ["ci-", "forge-", "gitops-"].iter();
             prefixes.any(|prefix| rule.starts_with(prefix))

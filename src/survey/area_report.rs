@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use seaworthy_base::finding::{Finding, Hidden, Report, Severity};
 
 use super::area::{Area, Question};
-use super::set_survey::{Answer, Gap, NO_CLASS, SetSurvey};
+use super::set_survey::{Answer, NO_CLASS, SetSurvey, Unchecked};
 use super::verdict::{
     AreaCounts, Assessment, {self},
 };
@@ -23,7 +23,7 @@ pub struct AreaReport<'r> {
     /// The findings by rule, most severe first.
     pub concerns: Vec<RuleFindings<'r>>,
     /// The parts that could not be checked.
-    pub gaps: Vec<Gap>,
+    pub gaps: Vec<Unchecked>,
     /// The counts of hidden findings.
     pub hidden: HiddenCounts,
 }
@@ -91,7 +91,7 @@ impl AreaReport<'_> {
 impl HiddenCounts {
     /// Describes the counts; empty if all are zero.
     #[must_use]
-    pub fn words(self) -> String {
+    pub fn describe(self) -> String {
         let parts = [
             (self.advice, "info"),
             (self.possible, "with low confidence"),
@@ -119,7 +119,7 @@ pub(super) fn area_reports<'r>(
     let mut concerns: BTreeMap<(Area, &str), Vec<&Finding>> = BTreeMap::new();
     let mut hidden: BTreeMap<Area, HiddenCounts> = BTreeMap::new();
     for finding in &report.findings {
-        let area = Area::of_rule(&finding.group, &finding.rule);
+        let area = Area::for_rule(&finding.group, &finding.rule);
         let counts = hidden.entry(area).or_default();
         match finding.hidden.as_deref() {
             None if finding.severity == Severity::Info => counts.advice += 1,
@@ -133,7 +133,7 @@ pub(super) fn area_reports<'r>(
         }
     }
     let mut answers = answers(set_surveys);
-    let gaps: Vec<&Gap> = set_surveys.iter().flat_map(|one| &one.gaps).collect();
+    let gaps: Vec<&Unchecked> = set_surveys.iter().flat_map(|one| &one.gaps).collect();
     let chapter = |area: Area| {
         let own = concerns.iter().filter(|((of, _), _)| *of == area);
         let concerns = own.map(|((_, rule), findings)| {
@@ -143,7 +143,7 @@ pub(super) fn area_reports<'r>(
         let questions = area
             .questions()
             .map(|question| (question, answers.remove(&question).unwrap_or_default()));
-        let mut gaps: Vec<Gap> = gaps
+        let mut gaps: Vec<Unchecked> = gaps
             .iter()
             .filter(|gap| gap.area == area)
             .map(|gap| (*gap).clone())
@@ -160,7 +160,7 @@ fn assemble<'r>(
     area: Area,
     mut questions: Vec<(Question, Vec<Answer>)>,
     mut concerns: Vec<RuleFindings<'r>>,
-    gaps: Vec<Gap>,
+    gaps: Vec<Unchecked>,
     hidden: HiddenCounts,
 ) -> AreaReport<'r> {
     concerns.sort_by_key(|concern| {
@@ -189,7 +189,7 @@ fn assemble<'r>(
     questions.retain(|(question, answers)| question.is_required() || answered(answers));
     AreaReport {
         area,
-        assessment: verdict::of_area(&tally),
+        assessment: verdict::assess_area(&tally),
         questions,
         concerns,
         gaps,

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use super::set_survey::{Need, Part, SetSurvey};
+use super::set_survey::{PartDependency, PlatformPart, SetSurvey};
 
 /// Workloads and their dependencies.
 #[derive(Debug, Default)]
 pub struct DependencyGraph {
     /// The nodes, each once.
-    pub parts: Vec<Part>,
+    pub parts: Vec<PlatformPart>,
     /// The unique edges, sorted by their start. They hold indexes into `parts`.
-    pub needs: Vec<Need>,
+    pub needs: Vec<PartDependency>,
 }
 
 impl DependencyGraph {
@@ -33,10 +33,10 @@ impl DependencyGraph {
                 .needs
                 .extend(set_survey.needs.into_iter().filter_map(|need| {
                     let (from, to) = (place(need.from)?, place(need.to)?);
-                    Some(Need { from, to, ..need })
+                    Some(PartDependency { from, to, ..need })
                 }));
         }
-        let order = |need: &Need| (need.from, need.to, need.reason, need.spot.clone());
+        let order = |need: &PartDependency| (need.from, need.to, need.reason, need.spot.clone());
         dependencies.needs.sort_by_cached_key(order);
         dependencies
             .needs
@@ -45,7 +45,7 @@ impl DependencyGraph {
     }
 
     /// Returns the dependencies of a part.
-    pub fn needs_of(&self, part: usize) -> impl Iterator<Item = &Need> {
+    pub fn needs_of(&self, part: usize) -> impl Iterator<Item = &PartDependency> {
         let first = self.needs.partition_point(|need| need.from < part);
         self.needs[first..]
             .iter()

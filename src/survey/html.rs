@@ -76,7 +76,7 @@ fn write_overview(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()
             "<tr><th scope=\"row\"><a href=\"#area-{index}\">{}</a></th><td class=\"verdict {}\">{}</td><td>{}</td></tr>",
             chapter.area.title(),
             class(assessment.verdict),
-            assessment.verdict.words(),
+            assessment.verdict.label(),
             xml::prose(&assessment.reason)
         )?;
     }
@@ -91,7 +91,7 @@ fn write_area(chapter: &AreaReport<'_>, out: &mut dyn io::Write) -> io::Result<(
         "<section aria-labelledby=\"area-{index}\">\n<h2 id=\"area-{index}\">{}: <span class=\"{}\">{}</span></h2>\n<p>{}</p>",
         chapter.area.title(),
         class(assessment.verdict),
-        assessment.verdict.words(),
+        assessment.verdict.label(),
         xml::prose(&assessment.reason)
     )?;
     if assessment.verdict != Verdict::Absent {
@@ -113,7 +113,7 @@ fn write_area(chapter: &AreaReport<'_>, out: &mut dyn io::Write) -> io::Result<(
         }
         writeln!(out, "</ul>")?;
     }
-    let hidden = chapter.hidden.words();
+    let hidden = chapter.hidden.describe();
     if !hidden.is_empty() {
         writeln!(
             out,

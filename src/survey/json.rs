@@ -25,7 +25,7 @@ pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<
     });
     let document = json!({
         "version": VERSION,
-        "verdict": survey.assessment.verdict.words(),
+        "verdict": survey.assessment.verdict.label(),
         "reason": survey.assessment.reason,
         "read": survey.covered,
         "areas": survey.chapters.iter().map(area).collect::<Vec<_>>(),
@@ -51,7 +51,7 @@ fn area(chapter: &AreaReport<'_>) -> Value {
     let hidden = chapter.hidden;
     json!({
         "area": chapter.area.title(),
-        "verdict": chapter.assessment.verdict.words(),
+        "verdict": chapter.assessment.verdict.label(),
         "reason": chapter.assessment.reason,
         "questions": questions.collect::<Vec<_>>(),
         "concerns": chapter.concerns.iter().map(concern).collect::<Vec<_>>(),

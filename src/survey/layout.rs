@@ -1,7 +1,7 @@
 //! Lays out the dependency graph in columns, with each part to the left of its dependencies.
 
 use super::dependencies::DependencyGraph;
-use super::set_survey::Reason;
+use super::set_survey::NeedReason;
 
 /// The maximum number of parts drawn, to keep the graph readable.
 const MAX_COUNT: usize = 60;
@@ -15,7 +15,7 @@ const SWEEPS: usize = 4;
 /// A drawing.
 #[derive(Debug, Default)]
 pub(super) struct Drawing {
-    pub(super) nodes: Vec<Node>,
+    pub(super) nodes: Vec<DrawnPart>,
     pub(super) arrows: Vec<Arrow>,
     /// The number of columns, and of rows in the longest column.
     pub(super) size: (usize, usize),
@@ -23,7 +23,7 @@ pub(super) struct Drawing {
 
 /// A part in the drawing.
 #[derive(Debug)]
-pub(super) struct Node {
+pub(super) struct DrawnPart {
     /// The index of the part in the graph.
     pub(super) part: usize,
     pub(super) column: usize,
@@ -36,7 +36,7 @@ pub(super) struct Arrow {
     pub(super) from: usize,
     pub(super) to: usize,
     /// Every reason for it, in their order.
-    pub(super) reasons: Vec<Reason>,
+    pub(super) reasons: Vec<NeedReason>,
     /// Whether the arrow is part of a dependency cycle.
     pub(super) is_in_cycle: bool,
 }
@@ -54,7 +54,7 @@ pub(super) fn draw(dependencies: &DependencyGraph) -> Drawing {
     let rows = columns.iter().map(Vec::len).max().unwrap_or_default();
     let mut nodes: Vec<_> = parts
         .into_iter()
-        .map(|part| Node {
+        .map(|part| DrawnPart {
             part,
             column: 0,
             row: 0,
@@ -84,7 +84,7 @@ fn chosen(dependencies: &DependencyGraph) -> Vec<usize> {
         is_detail[need.from] = false;
         is_detail[need.to] &= matches!(
             need.reason,
-            Reason::Config | Reason::Secret | Reason::Source
+            NeedReason::Config | NeedReason::Secret | NeedReason::Source
         );
     }
     let mut parts: Vec<usize> = (0..degree.len())

@@ -20,7 +20,7 @@ pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<
     writeln!(out, "| area | verdict | why |\n|---|---|---|")?;
     for chapter in &survey.chapters {
         let assessment = &chapter.assessment;
-        let (area, verdict) = (chapter.area.title(), assessment.verdict.words());
+        let (area, verdict) = (chapter.area.title(), assessment.verdict.label());
         writeln!(out, "| {area} | {verdict} | {} |", cell(&assessment.reason))?;
     }
     for chapter in &survey.chapters {
@@ -37,7 +37,7 @@ pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<
 
 fn write_area(chapter: &AreaReport<'_>, out: &mut dyn io::Write) -> io::Result<()> {
     let assessment = &chapter.assessment;
-    let (area, verdict) = (chapter.area.title(), assessment.verdict.words());
+    let (area, verdict) = (chapter.area.title(), assessment.verdict.label());
     writeln!(
         out,
         "\n## {area}: {verdict}\n\n{}",
@@ -59,7 +59,7 @@ fn write_area(chapter: &AreaReport<'_>, out: &mut dyn io::Write) -> io::Result<(
             writeln!(out, "- {} ({})", cell(&gap.text), cell(&place(&gap.spot)))?;
         }
     }
-    let hidden = chapter.hidden.words();
+    let hidden = chapter.hidden.describe();
     if !hidden.is_empty() {
         writeln!(out, "\nNot shown: {hidden}")?;
     }

@@ -18,13 +18,15 @@ mod verdict;
 
 use std::io;
 
-use seaworthy_base::finding::{Entry, Outcome, Report};
+use seaworthy_base::finding::{FileCoverage, Outcome, Report};
 
 pub use answers::collect;
 pub use area::{Area, Question};
 pub use area_report::{AreaReport, HiddenCounts, RuleFindings};
 pub use dependencies::DependencyGraph;
-pub use set_survey::{Answer, Gap, Need, Part, Reason, SetSurvey, SourceLine};
+pub use set_survey::{
+    Answer, NeedReason, PartDependency, PlatformPart, SetSurvey, SourceLine, Unchecked,
+};
 pub use verdict::{Assessment, Verdict};
 
 /// The page.
@@ -60,7 +62,7 @@ impl<'r> Survey<'r> {
         let chapters = area_report::area_reports(report, &set_surveys);
         let is_all_seen = unseen.is_empty();
         Self {
-            assessment: verdict::of_all(&chapters, report.coverage.objects(), is_all_seen),
+            assessment: verdict::assess_cluster(&chapters, report.coverage.objects(), is_all_seen),
             chapters,
             unseen,
             dependencies: DependencyGraph::of(set_surveys),
@@ -95,10 +97,10 @@ const FEW: usize = 2;
 /// Lists unchecked inputs and incomplete sets.
 fn unchecked_inputs(report: &Report, set_surveys: &[SetSurvey]) -> Vec<String> {
     let entries = report.coverage.entries.iter();
-    let not_understood = entries.filter(|entry| entry.outcome == Outcome::NotUnderstood);
+    let not_understood = entries.filter(|entry| entry.outcome == Outcome::NotChecked);
     let (unbuilt, others): (Vec<_>, Vec<_>) =
         not_understood.partition(|entry| entry.reason.starts_with(UNBUILT));
-    let said = |entry: &&Entry| format!("`{}`: {}", entry.path, entry.reason);
+    let said = |entry: &&FileCoverage| format!("`{}`: {}", entry.path, entry.reason);
     let mut unseen: Vec<_> = others.iter().map(said).collect();
     match &unbuilt[..] {
         few if few.len() <= FEW => unseen.extend(few.iter().map(said)),
@@ -139,13 +141,13 @@ fn covered(report: &Report, sets: usize) -> String {
         count(coverage.objects(), "object"),
         count(coverage.count(Outcome::Linted), "file"),
         count(sets, "set"),
-        count(coverage.count(Outcome::NotUnderstood), "input"),
+        count(coverage.count(Outcome::NotChecked), "input"),
     )
 }
 
 /// The output format of a survey.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Format {
+pub enum SurveyFormat {
     /// For a terminal.
     #[default]
     Text,
@@ -171,15 +173,15 @@ pub struct Screen {
 /// # Errors
 /// If writing to `out` fails.
 pub fn write(
-    format: Format,
+    format: SurveyFormat,
     survey: &Survey<'_>,
     screen: Screen,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
     match format {
-        Format::Text => text::write(survey, screen, out),
-        Format::Markdown => markdown::write(survey, out),
-        Format::Html => html::write(survey, out),
-        Format::Json => json::write(survey, out),
+        SurveyFormat::Text => text::write(survey, screen, out),
+        SurveyFormat::Markdown => markdown::write(survey, out),
+        SurveyFormat::Html => html::write(survey, out),
+        SurveyFormat::Json => json::write(survey, out),
     }
 }

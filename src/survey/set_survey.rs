@@ -31,7 +31,7 @@ pub(super) const NO_CLASS: &str = "none is needed: no checked workload uses a cl
 
 /// Something that the manifests refer to but that could not be checked.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Gap {
+pub struct Unchecked {
     /// The area it belongs to.
     pub area: Area,
     /// The description and the reason.
@@ -42,7 +42,7 @@ pub struct Gap {
 
 /// A node of the dependency graph.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Part {
+pub struct PlatformPart {
     /// The type, such as `Deployment` or `registry`.
     pub kind: String,
     /// The name, with the namespace if it has one: `shop/web`.
@@ -56,7 +56,7 @@ pub struct Part {
 /// Why one part needs another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Reason {
+pub enum NeedReason {
     /// It pulls images from the target.
     Image,
     /// It stores data in the target.
@@ -75,7 +75,7 @@ pub enum Reason {
     Order,
 }
 
-impl Reason {
+impl NeedReason {
     /// Returns a one-word label.
     #[must_use]
     pub const fn word(self) -> &'static str {
@@ -94,13 +94,13 @@ impl Reason {
 
 /// An edge of the dependency graph.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Need {
+pub struct PartDependency {
     /// The index of the dependent part.
     pub from: usize,
     /// The index of the dependency.
     pub to: usize,
     /// The type of dependency.
-    pub reason: Reason,
+    pub reason: NeedReason,
     /// The location of the evidence.
     pub spot: SourceLine,
 }
@@ -117,9 +117,9 @@ pub struct SetSurvey {
     /// The answers to the survey's questions.
     pub answers: Vec<Answer>,
     /// The parts that could not be checked.
-    pub gaps: Vec<Gap>,
+    pub gaps: Vec<Unchecked>,
     /// The nodes of its graph.
-    pub parts: Vec<Part>,
+    pub parts: Vec<PlatformPart>,
     /// The edges of its graph.
-    pub needs: Vec<Need>,
+    pub needs: Vec<PartDependency>,
 }

@@ -7,8 +7,8 @@ use std::io;
 use seaworthy_report::xml;
 
 use super::dependencies::DependencyGraph;
-use super::layout::{Arrow, Drawing, Node};
-use super::set_survey::{Part, Reason};
+use super::layout::{Arrow, Drawing, DrawnPart};
+use super::set_survey::{NeedReason, PlatformPart};
 
 /// The size of a box.
 const WIDTH: usize = 216;
@@ -59,7 +59,7 @@ fn tip(id: &str) -> String {
 
 fn write_arrow(arrow: &Arrow, drawing: &Drawing, out: &mut dyn io::Write) -> io::Result<()> {
     let (from, to) = (&drawing.nodes[arrow.from], &drawing.nodes[arrow.to]);
-    let middle = |node: &Node| top(node) + HEIGHT / 2;
+    let middle = |node: &DrawnPart| top(node) + HEIGHT / 2;
     let (start, end) = (left(from) + WIDTH, middle(from));
     let path = if from.column < to.column {
         let (x, y) = (left(to), middle(to));
@@ -87,13 +87,13 @@ fn write_arrow(arrow: &Arrow, drawing: &Drawing, out: &mut dyn io::Write) -> io:
 }
 
 /// How an arrow is drawn, by the first of its reasons.
-const fn stroke(reason: Reason) -> &'static str {
+const fn stroke(reason: NeedReason) -> &'static str {
     match reason {
-        Reason::Image => "image",
-        Reason::Storage => "storage",
-        Reason::Secret | Reason::Config => "config",
-        Reason::Operator | Reason::Route => "route",
-        Reason::Source | Reason::Order => "source",
+        NeedReason::Image => "image",
+        NeedReason::Storage => "storage",
+        NeedReason::Secret | NeedReason::Config => "config",
+        NeedReason::Operator | NeedReason::Route => "route",
+        NeedReason::Source | NeedReason::Order => "source",
     }
 }
 
@@ -114,7 +114,7 @@ pub(super) fn sample(stroke: &str) -> String {
 }
 
 fn write_node(
-    node: &Node,
+    node: &DrawnPart,
     dependencies: &DependencyGraph,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
@@ -143,7 +143,7 @@ fn write_node(
 }
 
 /// Describes the role and kind of a part.
-pub(super) fn what(part: &Part) -> String {
+pub(super) fn what(part: &PlatformPart) -> String {
     match part.role {
         Some(role) => format!("{role} · {}", part.kind),
         None => part.kind.clone(),
@@ -175,10 +175,10 @@ fn short(text: &str, most: usize) -> String {
     short
 }
 
-const fn left(node: &Node) -> usize {
+const fn left(node: &DrawnPart) -> usize {
     MARGIN + node.column * COLUMN
 }
 
-const fn top(node: &Node) -> usize {
+const fn top(node: &DrawnPart) -> usize {
     MARGIN + node.row * ROW
 }

@@ -60,7 +60,7 @@ const MAX_UNCHECKED: usize = 10;
 
 fn write_area(chapter: &AreaReport<'_>, pen: Printer, out: &mut dyn io::Write) -> io::Result<()> {
     let assessment = &chapter.assessment;
-    let verdict = pen.verdict(assessment.verdict, assessment.verdict.words());
+    let verdict = pen.verdict(assessment.verdict, assessment.verdict.label());
     let heading = format!(
         "{}: {verdict} ({})",
         chapter.area.title(),
@@ -88,7 +88,7 @@ fn write_area(chapter: &AreaReport<'_>, pen: Printer, out: &mut dyn io::Write) -
         pen.line(&visible::line(&text), 2, out)?;
     }
     write_more(chapter.gaps.len(), MAX_COUNT, 2, out)?;
-    let hidden = chapter.hidden.words();
+    let hidden = chapter.hidden.describe();
     if !hidden.is_empty() {
         pen.line(&format!("not shown: {hidden}"), 2, out)?;
     }

@@ -23,7 +23,7 @@ pub enum Verdict {
 impl Verdict {
     /// Returns the short label.
     #[must_use]
-    pub const fn words(self) -> &'static str {
+    pub const fn label(self) -> &'static str {
         match self {
             Self::NotFit => "not fit",
             Self::Unknown => "unknown",
@@ -69,7 +69,7 @@ pub(super) struct AreaCounts {
 }
 
 /// Assesses one area.
-pub(super) fn of_area(tally: &AreaCounts) -> Assessment {
+pub(super) fn assess_area(tally: &AreaCounts) -> Assessment {
     let verdict = match tally {
         AreaCounts { errors: 1.., .. } => Verdict::NotFit,
         AreaCounts { warnings: 1.., .. } => Verdict::Reserved,
@@ -135,7 +135,11 @@ fn counts(errors: usize, warnings: usize) -> String {
 }
 
 /// Assesses the whole cluster.
-pub(super) fn of_all(chapters: &[AreaReport<'_>], objects: usize, is_all_seen: bool) -> Assessment {
+pub(super) fn assess_cluster(
+    chapters: &[AreaReport<'_>],
+    objects: usize,
+    is_all_seen: bool,
+) -> Assessment {
     let titles = |verdict: Verdict| {
         let same = chapters
             .iter()

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use seaworthy_base::files::{ProjectFiles, ReadError};
-use seaworthy_kustomize::Options;
+use seaworthy_kustomize::BuildOptions;
 use seaworthy_project::source::{read_file, shown};
 
 const REQUIRED_RATIO: f64 = 10.0;
@@ -46,7 +46,7 @@ fn main() -> ExitCode {
     for entry in entries.filter(|entry| entry.path().join("kustomization.yaml").is_file()) {
         let directory = shown(entry.path().strip_prefix(&root).unwrap_or(entry.path()));
         let start = Instant::now();
-        let build = seaworthy_kustomize::build(&files, &directory, Options::default());
+        let build = seaworthy_kustomize::build(&files, &directory, BuildOptions::default());
         let middle = Instant::now();
         // Kustomize would download the remote bases.
         if !build.rendered.gaps.is_empty() {

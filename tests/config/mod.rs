@@ -15,7 +15,7 @@ use std::path::Path;
 
 use seaworthy::config::{Color, ConfigError, Configuration, Options, RuleSource, Versions};
 use seaworthy_base::finding::Problem;
-use seaworthy_engine::{Embedded, Rule};
+use seaworthy_engine::{Rule, RuleDefinition};
 
 /// The configuration of a text without mistakes.
 fn configuration(text: &str) -> Configuration {
@@ -57,8 +57,8 @@ fn shown_error(error: &ConfigError) -> Vec<String> {
 }
 
 /// Rules of two groups, with cases, an opt-in rule, a profile, a combined rule and parameters.
-fn files() -> Vec<Embedded> {
-    let file = |id: &str, group: &str, more: &str| Embedded {
+fn files() -> Vec<RuleDefinition> {
+    let file = |id: &str, group: &str, more: &str| RuleDefinition {
         id: id.to_owned(),
         group: group.to_owned(),
         file: serde_yaml::from_str(&format!(
@@ -88,8 +88,8 @@ fn files() -> Vec<Embedded> {
     ]
 }
 
-fn rules(files: Vec<Embedded>) -> Vec<Rule> {
-    let rule = |rule: Embedded| Rule::new(&rule.id, &rule.group, rule.file, None).unwrap();
+fn rules(files: Vec<RuleDefinition>) -> Vec<Rule> {
+    let rule = |rule: RuleDefinition| Rule::new(&rule.id, &rule.group, rule.file, None).unwrap();
     files.into_iter().map(rule).collect()
 }
 

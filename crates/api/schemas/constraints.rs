@@ -68,12 +68,12 @@ fn row_of(row: &str) -> Option<String> {
     };
     let constraints: Option<Vec<String>> = words.split(' ').map(constraint).collect();
     Some(format!(
-        "Row {{ path: &{path:?}, constraints: &[{}] }}",
+        "ConstrainedField {{ path: &{path:?}, constraints: &[{}] }}",
         constraints?.join(", ")
     ))
 }
 
-/// `range(1,65535)` is `Constraint::Range(1, 65535)`; a bare grammar, `port-name`, is `Constraint::Is(Grammar::PortName)`.
+/// `range(1,65535)` is `FieldConstraint::Range(1, 65535)`; a bare grammar, `port-name`, is `FieldConstraint::Is(Grammar::PortName)`.
 fn constraint(word: &str) -> Option<String> {
     let (name, arguments) = match word.split_once('(') {
         Some((name, rest)) => (name, rest.strip_suffix(')')?),
@@ -84,23 +84,26 @@ fn constraint(word: &str) -> Option<String> {
     Some(match name {
         "required" | "present" | "filled" | "relative" | "non-reserved" | "no-backsteps"
         | "absolute" | "ip" | "network" | "labels" | "int-or-percent" | "at-most-all"
-        | "not-negative" | "positive" => format!("Constraint::{variant}"),
+        | "not-negative" | "positive" => format!("FieldConstraint::{variant}"),
         "range" => {
             let (low, high) = arguments.split_once(',')?;
             format!(
-                "Constraint::Range({}, {})",
+                "FieldConstraint::Range({}, {})",
                 low.parse::<i64>().ok()?,
                 high.parse::<i64>().ok()?
             )
         }
         "min" | "max-length" | "max-items" => {
-            format!("Constraint::{variant}({})", arguments.parse::<i64>().ok()?)
+            format!(
+                "FieldConstraint::{variant}({})",
+                arguments.parse::<i64>().ok()?
+            )
         }
-        "one-of" | "exactly" | "any" => format!("Constraint::{variant}(&{:?})", words()),
-        "unique" if arguments.is_empty() => "Constraint::Unique(&[])".to_owned(),
-        "unique" => format!("Constraint::Unique(&{:?})", words()),
-        "named" => format!("Constraint::Named(Grammar::{})", camel(arguments)),
-        _ if arguments.is_empty() => format!("Constraint::Is(Grammar::{variant})"),
+        "one-of" | "exactly" | "any" => format!("FieldConstraint::{variant}(&{:?})", words()),
+        "unique" if arguments.is_empty() => "FieldConstraint::Unique(&[])".to_owned(),
+        "unique" => format!("FieldConstraint::Unique(&{:?})", words()),
+        "named" => format!("FieldConstraint::Named(Grammar::{})", camel(arguments)),
+        _ if arguments.is_empty() => format!("FieldConstraint::Is(Grammar::{variant})"),
         _ => return None,
     })
 }

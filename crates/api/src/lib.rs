@@ -23,7 +23,7 @@ pub use custom::{CustomKinds, Operator, OperatorKind, ReferenceField};
 pub use lifecycle::{
     Lifecycle, OLDEST_SUPPORTED, Replacement, current_kind, introduced, lifecycle, lifecycles,
 };
-pub use resources::{Resource, resources};
+pub use resources::{ApiResource, resources};
 pub use table::{
     Definition, END_OF_LIFE, Field, Gate, NEWEST, OLDEST, Scope, ServedKind, Type,
     is_cluster_scoped, kinds, served, version_range,
@@ -31,4 +31,4 @@ pub use table::{
 pub use user_schemas::{SchemaLookup, SchemaSource, UserSchemas, json_schema_faults};
 pub use variables::{Variables, variables};
 pub use verdict::{Validation, verdict};
-pub use walk::{Fault, Problem, is_directive, may_hold_directive};
+pub use walk::{Fault, FaultKind, is_directive, may_hold_directive};

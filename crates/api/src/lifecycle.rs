@@ -97,7 +97,7 @@ impl Lifecycle {
 #[must_use]
 pub fn introduced(api_version: &str, kind: &str) -> Option<Version> {
     let (first, _) = table::version_range(api_version, kind)?;
-    (first > table::OLDEST).then_some(Version::of_minor(first))
+    (first > table::OLDEST).then_some(Version::from_minor(first))
 }
 
 /// The built-in kind with this name, in any case, in the API version to use today. `None` if it is no longer served.

@@ -11,14 +11,14 @@ use super::Definition;
 #[derive(Clone, Copy)]
 pub(super) struct ComplexSchema<'t> {
     pub(super) schema: Node<'t>,
-    pub(super) level: Level,
+    pub(super) level: SchemaLevel,
     /// Whether it is inside `items` or `additionalProperties`, where the API server ignores unknown keywords.
     pub(super) is_overlooked: bool,
 }
 
 /// The position of a schema in its parent.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Level {
+pub(super) enum SchemaLevel {
     Root,
     /// Under `items`.
     Item,
@@ -58,7 +58,7 @@ impl<'t> ComplexSchemas<'t> {
 fn others(root: Node<'_>) -> Vec<ComplexSchema<'_>> {
     let root = ComplexSchema {
         schema: root,
-        level: Level::Root,
+        level: SchemaLevel::Root,
         is_overlooked: false,
     };
     let (mut others, mut pending) = (Vec::new(), vec![root]);
@@ -66,7 +66,7 @@ fn others(root: Node<'_>) -> Vec<ComplexSchema<'_>> {
     while let Some(other) = pending.pop() {
         let start = pending.len();
         let is_known = other.schema.alias().is_some() && !shared.insert(other.schema.id());
-        if !is_known && (!is_plain(other, &mut pending) || other.level == Level::Root) {
+        if !is_known && (!is_plain(other, &mut pending) || other.level == SchemaLevel::Root) {
             others.push(other);
         }
         // In the order of the text.
@@ -85,17 +85,17 @@ fn is_plain<'t>(of: ComplexSchema<'t>, pending: &mut Vec<ComplexSchema<'t>>) -> 
             ("properties", Kind::Mapping) => {
                 let schemas = value.entries_and_nulls();
                 let schemas = schemas.filter(|schema| !has_only_type(*schema));
-                pending.extend(schemas.map(|schema| of.below(schema, Level::Field, false)));
+                pending.extend(schemas.map(|schema| of.below(schema, SchemaLevel::Field, false)));
             }
             ("description" | "format", Kind::Scalar) => is_plain &= value.is_str(),
             ("items", Kind::Mapping) => {
                 has_items = true;
-                pending.push(of.below(value, Level::Item, true));
+                pending.push(of.below(value, SchemaLevel::Item, true));
             }
             ("required", Kind::Sequence) => is_plain &= value.items().all(Node::is_str),
             ("additionalProperties", Kind::Mapping) => {
                 is_plain = false;
-                pending.push(of.below(value, Level::Field, true));
+                pending.push(of.below(value, SchemaLevel::Field, true));
             }
             (word, kind) => {
                 is_plain = false;
@@ -104,7 +104,8 @@ fn is_plain<'t>(of: ComplexSchema<'t>, pending: &mut Vec<ComplexSchema<'t>>) -> 
                         .items()
                         .chain((kind == Kind::Mapping).then_some(value));
                     let schemas = schemas.filter(|schema| !schema.is_null());
-                    pending.extend(schemas.map(|schema| of.below(schema, Level::Logic, false)));
+                    pending
+                        .extend(schemas.map(|schema| of.below(schema, SchemaLevel::Logic, false)));
                 }
             }
         }
@@ -113,11 +114,11 @@ fn is_plain<'t>(of: ComplexSchema<'t>, pending: &mut Vec<ComplexSchema<'t>>) -> 
 }
 
 impl<'t> ComplexSchema<'t> {
-    fn below(self, schema: Node<'t>, level: Level, is_overlooked: bool) -> Self {
+    fn below(self, schema: Node<'t>, level: SchemaLevel, is_overlooked: bool) -> Self {
         Self {
             schema,
-            level: if self.level == Level::Logic {
-                Level::Logic
+            level: if self.level == SchemaLevel::Logic {
+                SchemaLevel::Logic
             } else {
                 level
             },

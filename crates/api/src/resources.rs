@@ -6,7 +6,7 @@ use super::table::{NEWEST, Scope, kinds};
 
 /// The resource of one kind, across all versions of its group.
 #[derive(Debug)]
-pub struct Resource {
+pub struct ApiResource {
     /// `apps`; empty for the core group.
     pub group: &'static str,
     /// `deployments`.
@@ -28,7 +28,7 @@ const SENT_TO_PARTS: &[&str] = &[
     "TokenRequest",
 ];
 
-static RESOURCES: LazyLock<Vec<Resource>> = LazyLock::new(|| {
+static RESOURCES: LazyLock<Vec<ApiResource>> = LazyLock::new(|| {
     let stands_alone = |kind: &str| !SENT_TO_PARTS.contains(&kind);
     let objects = kinds().iter().filter(|row| {
         row.scope != Scope::None
@@ -36,7 +36,7 @@ static RESOURCES: LazyLock<Vec<Resource>> = LazyLock::new(|| {
             // Discovery responses have no metadata.
             && row.definition.version_range("metadata").is_some()
     });
-    let mut found: Vec<Resource> = Vec::new();
+    let mut found: Vec<ApiResource> = Vec::new();
     for row in objects {
         let group = row.api_version.split_once('/').map_or("", |(it, _)| it);
         let is_current = row.is_in(NEWEST);
@@ -45,7 +45,7 @@ static RESOURCES: LazyLock<Vec<Resource>> = LazyLock::new(|| {
             .find(|other| other.group == group && other.kind == row.kind)
         {
             Some(other) => other.is_current |= is_current,
-            None => found.push(Resource {
+            None => found.push(ApiResource {
                 group,
                 name: plural(row.kind),
                 kind: row.kind,
@@ -55,7 +55,7 @@ static RESOURCES: LazyLock<Vec<Resource>> = LazyLock::new(|| {
         }
     }
     found.sort_by(|a, b| {
-        let key = |it: &Resource| (!it.is_current, it.group);
+        let key = |it: &ApiResource| (!it.is_current, it.group);
         key(a).cmp(&key(b)).then_with(|| a.name.cmp(&b.name))
     });
     found
@@ -63,7 +63,7 @@ static RESOURCES: LazyLock<Vec<Resource>> = LazyLock::new(|| {
 
 /// Returns the resources of all Kubernetes versions: current resources first, then sorted by group and name.
 #[must_use]
-pub fn resources() -> &'static [Resource] {
+pub fn resources() -> &'static [ApiResource] {
     &RESOURCES
 }
 

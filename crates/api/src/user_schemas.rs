@@ -8,7 +8,7 @@ use seaworthy_base::value::{Version, placeholder};
 use seaworthy_json_schema::{FailureKind, Schema};
 use seaworthy_yaml::Node;
 
-use super::{CustomKinds, Fault, Problem};
+use super::{CustomKinds, Fault, FaultKind};
 
 /// CRDs, and a source of JSON Schemas. A JSON Schema is read when its kind first occurs.
 #[derive(Debug, Default)]
@@ -90,12 +90,12 @@ pub fn json_schema_faults<'t>(schema: &Schema, root: Node<'t>) -> Vec<Fault<'t>>
     let faults = failures.filter_map(|(failure, message)| {
         let node = failure.node;
         let problem = match failure.why {
-            FailureKind::Forbidden => Problem::Unknown(None),
-            FailureKind::Missing(field) => Problem::Missing(field.into()),
-            FailureKind::Value if placeholder::is_unknown(&node.text()) => return None,
-            FailureKind::Value => {
-                Problem::Unreadable(message.map_or("does not match its schema".into(), Into::into))
-            }
+            FailureKind::Forbidden => FaultKind::Unknown(None),
+            FailureKind::Missing(field) => FaultKind::Missing(field.into()),
+            FailureKind::Value if placeholder::is_placeholder(&node.text()) => return None,
+            FailureKind::Value => FaultKind::Unreadable(
+                message.map_or("does not match its schema".into(), Into::into),
+            ),
         };
         Some(Fault {
             node,

@@ -4,7 +4,7 @@
 use std::sync::OnceLock;
 
 use rustc_hash::FxHashMap;
-use seaworthy_cel::{Field, ListOrder, Shape, ShapeId, ShapeKind, Shapes, Type};
+use seaworthy_cel::{CelType, ListOrder, Shape, ShapeField, ShapeId, ShapeKind, Shapes};
 
 use super::filled;
 
@@ -130,7 +130,7 @@ pub fn variables() -> &'static Variables {
         }
         for (name, fields) in OBJECTS {
             let fields = fields.iter().map(|(key, of)| {
-                let field = Field {
+                let field = ShapeField {
                     key: (*key).into(),
                     shape: all.shape(of),
                 };
@@ -154,8 +154,10 @@ impl Variables {
 
     /// The type of an object by its name.
     #[must_use]
-    pub fn type_of(&self, name: &str) -> Type {
-        self.shapes.type_of(self.named(name)).unwrap_or(Type::Dyn)
+    pub fn type_of(&self, name: &str) -> CelType {
+        self.shapes
+            .type_of(self.named(name))
+            .unwrap_or(CelType::Dyn)
     }
 
     fn add(&mut self, of: ShapeKind) -> ShapeId {

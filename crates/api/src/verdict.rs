@@ -23,7 +23,7 @@ pub fn verdict<'t>(root: Node<'t>, api_version: &str, kind: &str, minor: u8) -> 
     let Some(kind) = served(api_version, kind, minor) else {
         return Validation {
             faults: Vec::new(),
-            refusals: validation::of_custom(root, api_version),
+            refusals: validation::custom_metadata_errors(root, api_version),
         };
     };
     let mut others = ComplexSchemas::default();

@@ -19,14 +19,14 @@ pub struct Fault<'t> {
     /// The value, or the parent of a missing field.
     pub node: Node<'t>,
     /// The kind of problem.
-    pub problem: Problem,
+    pub problem: FaultKind,
     /// The correction, if it is unambiguous.
     pub correction: Option<Correction>,
 }
 
 /// The kind of a decoding or schema problem.
 #[derive(Debug)]
-pub enum Problem {
+pub enum FaultKind {
     /// The value is invalid. The message follows the field name.
     Unreadable(Cow<'static, str>),
     /// A string is expected, but the unquoted value has this type, such as `a boolean`.
@@ -56,7 +56,7 @@ impl<'t> Fault<'t> {
     pub(super) const fn over_budget(node: Node<'t>) -> Self {
         Self {
             node,
-            problem: Problem::OverBudget,
+            problem: FaultKind::OverBudget,
             correction: None,
         }
     }
@@ -67,7 +67,7 @@ pub(super) fn budget_for(root: Node<'_>) -> Budget {
     Budget::new(Amount::for_input(500 + root.span().len()) / 10)
 }
 
-impl Problem {
+impl FaultKind {
     /// Whether the server refuses the object for it.
     #[must_use]
     pub fn is_refused(&self) -> bool {
@@ -80,7 +80,7 @@ impl Problem {
 
 /// How the API server processes a part of an object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Use {
+enum Processing {
     /// Decoded strictly and validated.
     All,
     /// Decoded and validated; unknown fields are dropped.
@@ -98,7 +98,7 @@ pub(super) fn faults<'t>(
     minor: u8,
     others: &mut ComplexSchemas<'t>,
 ) -> Vec<Fault<'t>> {
-    let mut walk = Walk {
+    let mut walk = Decoder {
         root: definition,
         minor,
         pending: Vec::with_capacity(24),
@@ -107,7 +107,7 @@ pub(super) fn faults<'t>(
         faults: Vec::new(),
     };
     walk.pending
-        .push((root, Type::Object(definition), Use::All));
+        .push((root, Type::Object(definition), Processing::All));
     while let Some((node, of, usage)) = walk.pending.pop() {
         if !(node.alias().is_some() && walk.is_known(node, of)) {
             walk.validate(node, of, usage);
@@ -129,18 +129,18 @@ pub(super) fn metadata_faults(metadata: Node<'_>, minor: u8) -> Vec<Fault<'_>> {
     }
 }
 
-struct Walk<'o, 't> {
+struct Decoder<'o, 't> {
     root: &'static Definition,
     minor: u8,
     /// The values left to check.
-    pending: Vec<(Node<'t>, Type, Use)>,
+    pending: Vec<(Node<'t>, Type, Processing)>,
     /// Alias targets with the address of their type, so that each is checked once.
     shared: FxHashSet<(u32, usize)>,
     others: &'o mut ComplexSchemas<'t>,
     faults: Vec<Fault<'t>>,
 }
 
-impl<'t> Walk<'_, 't> {
+impl<'t> Decoder<'_, 't> {
     fn is_known(&mut self, node: Node<'t>, of: Type) -> bool {
         let holds = match of {
             Type::Object(definition) => std::ptr::from_ref(definition).addr(),
@@ -150,15 +150,15 @@ impl<'t> Walk<'_, 't> {
         !self.shared.insert((node.id(), holds))
     }
 
-    fn validate(&mut self, node: Node<'t>, of: Type, usage: Use) {
+    fn validate(&mut self, node: Node<'t>, of: Type, usage: Processing) {
         match (node.kind(), of) {
             (_, Type::Any) => {}
             (Kind::Mapping, Type::Either(mapping, _)) => {
-                self.pending.push((node, *mapping, Use::Known));
+                self.pending.push((node, *mapping, Processing::Known));
             }
             // The decoder ignores a scalar in place of a mapping or list.
             (Kind::Scalar, Type::Either(_, Type::List(_))) => {}
-            (_, Type::Either(_, other)) => self.pending.push((node, *other, Use::Known)),
+            (_, Type::Either(_, other)) => self.pending.push((node, *other, Processing::Known)),
             // A null item of a list is an object without fields.
             (Kind::Scalar, Type::Object(_)) if node.is_null() => {}
             (Kind::Scalar, of) => self.scalar(node, of, usage),
@@ -169,8 +169,8 @@ impl<'t> Walk<'_, 't> {
                 self.object(node, definition, usage, |_, _| true);
             }
             (Kind::Mapping, Type::Map(of)) => {
-                for blank in node.nulls().filter(|_| usage == Use::All) {
-                    self.fault(blank, Problem::Blank(*of));
+                for blank in node.nulls().filter(|_| usage == Processing::All) {
+                    self.fault(blank, FaultKind::Blank(*of));
                 }
                 let values = node
                     .entries()
@@ -179,9 +179,9 @@ impl<'t> Walk<'_, 't> {
                 self.pending.extend(values);
             }
             (Kind::Sequence, Type::List(of)) => {
-                for item in node.items().filter(|_| usage == Use::All) {
+                for item in node.items().filter(|_| usage == Processing::All) {
                     if let Some(words) = scalar::fault_of_blank(item, *of) {
-                        self.fault(item, Problem::Unreadable(words));
+                        self.fault(item, FaultKind::Unreadable(words));
                     }
                 }
                 let items = node
@@ -194,7 +194,9 @@ impl<'t> Walk<'_, 't> {
             (Kind::Sequence, _)
                 if node.style() == Style::Flow
                     && !node.is_empty()
-                    && node.items().all(|item| placeholder::is_blank(&item.text())) => {}
+                    && node
+                        .items()
+                        .all(|item| placeholder::looks_like_placeholder(&item.text())) => {}
             (kind, of) => {
                 let what = if kind == Kind::Sequence {
                     "a list"
@@ -202,23 +204,23 @@ impl<'t> Walk<'_, 't> {
                     "a mapping"
                 };
                 let words = format!("must be {}, not {what}", scalar::describe_type(of));
-                self.fault(node, Problem::Unreadable(words.into()));
+                self.fault(node, FaultKind::Unreadable(words.into()));
             }
         }
     }
 
-    fn scalar(&mut self, node: Node<'t>, of: Type, usage: Use) {
+    fn scalar(&mut self, node: Node<'t>, of: Type, usage: Processing) {
         let of = match of {
             // Enum values are checked only in fields that are kept.
-            Type::Enum(_) if usage == Use::None => Type::String,
+            Type::Enum(_) if usage == Processing::None => Type::String,
             of => of,
         };
         if let Some(words) = scalar::fault(node, of)
             && !is_replaced(&node.text(), of)
         {
             let problem = match (of, scalar::unquoted(node)) {
-                (Type::String, Some(what)) => Problem::Unquoted(what),
-                _ => Problem::Unreadable(words),
+                (Type::String, Some(what)) => FaultKind::Unquoted(what),
+                _ => FaultKind::Unreadable(words),
             };
             let correction = match of {
                 Type::Int32 | Type::Int64 => Correction::integer(node),
@@ -235,10 +237,10 @@ impl<'t> Walk<'_, 't> {
     }
 
     /// Checks a CRD schema and its descendants.
-    fn schemas(&mut self, root: Node<'t>, definition: &'static Definition, usage: Use) {
+    fn schemas(&mut self, root: Node<'t>, definition: &'static Definition, usage: Processing) {
         for other in self.others.of(root).iter() {
             let usage = if other.is_overlooked {
-                Use::Known
+                Processing::Known
             } else {
                 usage
             };
@@ -248,8 +250,8 @@ impl<'t> Walk<'_, 't> {
                     let is_left = |name: &str, value: Node<'_>| !holds_schemas(name, value.kind());
                     self.object(schema, definition, usage, is_left);
                 }
-                _ if schema.is_null() && usage == Use::All => {
-                    self.fault(schema, Problem::Blank(of));
+                _ if schema.is_null() && usage == Processing::All => {
+                    self.fault(schema, FaultKind::Blank(of));
                 }
                 _ => self.validate(schema, of, usage),
             }
@@ -261,7 +263,7 @@ impl<'t> Walk<'_, 't> {
         &mut self,
         node: Node<'t>,
         definition: &'static Definition,
-        usage: Use,
+        usage: Processing,
         is_left: impl Fn(&str, Node<'t>) -> bool,
     ) {
         let is_root = std::ptr::eq(definition, self.root);
@@ -272,29 +274,31 @@ impl<'t> Walk<'_, 't> {
             match definition.field(&name, self.minor) {
                 // Null is absent.
                 Some(field) if value.is_null() => {
-                    if usage == Use::All && matches!(field.of, Type::Object(_) | Type::String) {
-                        self.fault(value, Problem::Blank(field.of));
+                    if usage == Processing::All
+                        && matches!(field.of, Type::Object(_) | Type::String)
+                    {
+                        self.fault(value, FaultKind::Blank(field.of));
                     }
                 }
                 Some(field) => {
-                    let is_kept = usage == Use::None
+                    let is_kept = usage == Processing::None
                         || self.is_kept(field, value) && !self.is_lost(node, field, value);
                     let is_input = is_kept && !(is_root && field.name == "status");
-                    let usage = if is_input { usage } else { Use::None };
+                    let usage = if is_input { usage } else { Processing::None };
                     if !is_valid_string(value, field.of) && is_left(&name, value) {
                         self.pending.push((value, field.of, usage));
                     }
                 }
-                None if placeholder::is_unknown(&name) => {}
-                None if usage == Use::Known => {
+                None if placeholder::is_placeholder(&name) => {}
+                None if usage == Processing::Known => {
                     let words = "is unknown, and the API server drops it without a warning";
-                    self.fault(value, Problem::Dropped(words.into()));
+                    self.fault(value, FaultKind::Dropped(words.into()));
                 }
                 None => {
                     let hint = self.hint(&name, value, definition);
                     self.faults.push(Fault {
                         node: value,
-                        problem: Problem::Unknown(hint),
+                        problem: FaultKind::Unknown(hint),
                         correction: self.correction(&name, value, definition),
                     });
                 }
@@ -307,7 +311,7 @@ impl<'t> Walk<'_, 't> {
         let gate = field.gate.filter(|gate| gate.on_since > self.minor);
         let is_other = |kept: &str| {
             let text = value.text();
-            kept.is_empty() || text != kept && !placeholder::is_unknown(&text)
+            kept.is_empty() || text != kept && !placeholder::is_placeholder(&text)
         };
         let Some(gate) = gate.filter(|gate| is_other(gate.kept)) else {
             return true;
@@ -320,7 +324,7 @@ impl<'t> Walk<'_, 't> {
             "is dropped: feature gate `{}` is disabled {until}",
             gate.name
         );
-        self.fault(value, Problem::Dropped(words.into()));
+        self.fault(value, FaultKind::Dropped(words.into()));
         false
     }
 
@@ -332,7 +336,7 @@ impl<'t> Walk<'_, 't> {
         if is_lost {
             let words =
                 "is dropped: use `dataSourceRef` for anything but a claim or a VolumeSnapshot";
-            self.fault(value, Problem::Dropped(words.into()));
+            self.fault(value, FaultKind::Dropped(words.into()));
         }
         is_lost
     }
@@ -379,7 +383,7 @@ impl<'t> Walk<'_, 't> {
             .filter(|_| definition.version_range(name).is_none())
     }
 
-    fn fault(&mut self, node: Node<'t>, problem: Problem) {
+    fn fault(&mut self, node: Node<'t>, problem: FaultKind) {
         self.faults.push(Fault {
             node,
             problem,
@@ -446,12 +450,12 @@ fn is_capital(text: &str) -> bool {
 fn is_replaced(text: &str, of: Type) -> bool {
     // `ROLLING_UPDATE` is a mistake in an enum, but `DISK_SIZE` is a placeholder for a size.
     let waits = match of {
-        Type::Enum(_) => placeholder::is_unknown,
+        Type::Enum(_) => placeholder::is_placeholder,
         // A note such as `<your password>` is left in Secrets by mistake more often than a program replaces it.
         Type::Bytes => placeholder::is_substituted,
         // `PORT` can only be a placeholder here.
         Type::Int32 | Type::Int64 | Type::Quantity if is_capital(text) => return true,
-        _ => placeholder::is_blank,
+        _ => placeholder::looks_like_placeholder,
     };
     waits(text) || text.starts_with("$(") && text.ends_with(')')
 }

@@ -50,7 +50,7 @@ fn unpublished_apis_have_a_removal_version() {
         } else {
             last + 1
         };
-        if removed != Some(Version::of_minor(expected)) {
+        if removed != Some(Version::from_minor(expected)) {
             wrong.push(format!("{api} {name}: {removed:?}, not 1.{expected}"));
         }
     }

@@ -109,7 +109,7 @@ fn read(node: Node<'_>) -> Option<Value> {
             Scalar::Int(value) => value.into(),
             Scalar::UInt(value) => value.into(),
             Scalar::Float(value) => value.into(),
-            Scalar::Str(text) if placeholder::is_blank(&text) => return None,
+            Scalar::Str(text) if placeholder::looks_like_placeholder(&text) => return None,
             Scalar::Str(text) => text.into(),
         },
     })

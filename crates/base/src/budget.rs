@@ -81,7 +81,7 @@ impl Budget {
 
     /// Creates a budget for work that keeps no memory.
     #[must_use]
-    pub const fn of_steps(steps: usize) -> Self {
+    pub const fn with_steps(steps: usize) -> Self {
         Self::new(Amount { steps, bytes: 0 })
     }
 

@@ -1,19 +1,19 @@
 //! Type-checks an expression as `cel-go` does in the Kubernetes environment.
 
 use super::declarations::{Overload, declarations};
-use super::expression::{Entry, Expr, Item, Literal, Loop};
+use super::expression::{Expr, ListItem, Literal, Loop, MapEntry};
 use super::functions;
 use super::infer::Inference;
 use super::shape::Shapes;
-use super::types::{ShapeId, Type};
+use super::types::{CelType, ShapeId};
 
 /// The types, variables and functions that an expression can use.
 #[derive(Clone, Copy)]
-pub struct Scope<'s> {
+pub struct TypeScope<'s> {
     /// The types of objects.
     pub shapes: &'s Shapes,
     /// Variables and their types.
-    pub variables: &'s [(&'s str, Type)],
+    pub variables: &'s [(&'s str, CelType)],
     /// The Kubernetes minor version, which determines the available functions.
     pub minor: u8,
 }
@@ -28,7 +28,7 @@ pub(super) enum Mismatch {
 }
 
 /// Returns the result type of the expression.
-pub(super) fn check(expr: &Expr, scope: Scope<'_>) -> Result<Type, Mismatch> {
+pub(super) fn check(expr: &Expr, scope: TypeScope<'_>) -> Result<CelType, Mismatch> {
     let mut checker = Checker {
         scope,
         locals: Vec::new(),
@@ -49,8 +49,8 @@ pub(super) fn check(expr: &Expr, scope: Scope<'_>) -> Result<Type, Mismatch> {
 }
 
 struct Checker<'s> {
-    scope: Scope<'s>,
-    locals: Vec<(Box<str>, Type)>,
+    scope: TypeScope<'s>,
+    locals: Vec<(Box<str>, CelType)>,
     types: Inference,
     faults: Vec<String>,
     /// Whether the checker is in the arguments of `format`, where lists can mix types.
@@ -60,7 +60,7 @@ struct Checker<'s> {
 }
 
 impl Checker<'_> {
-    fn expr(&mut self, expr: &Expr) -> Type {
+    fn expr(&mut self, expr: &Expr) -> CelType {
         match expr {
             Expr::Literal(literal) => type_of(literal),
             Expr::Name(name) => self
@@ -76,7 +76,7 @@ impl Checker<'_> {
             }
             Expr::Has { operand, field } => {
                 self.select(operand, field, false);
-                Type::Bool
+                CelType::Bool
             }
             Expr::Call {
                 function,
@@ -101,17 +101,17 @@ impl Checker<'_> {
             } => self.opt_map(operand, name, body, *is_flat),
             Expr::Struct => {
                 self.is_unsure = true;
-                Type::Error
+                CelType::Error
             }
         }
     }
 
-    fn refuse(&mut self, fault: String) -> Type {
+    fn refuse(&mut self, fault: String) -> CelType {
         self.faults.push(fault);
-        Type::Error
+        CelType::Error
     }
 
-    fn name(&self, name: &str) -> Option<Type> {
+    fn name(&self, name: &str) -> Option<CelType> {
         let global = name.strip_prefix('.');
         if global.is_none()
             && let Some((_, of)) = self.locals.iter().rev().find(|(local, _)| **local == *name)
@@ -121,37 +121,37 @@ impl Checker<'_> {
         let name = global.unwrap_or(name);
         let variable = self.scope.variables.iter().find(|(own, _)| *own == name);
         variable.map(|(_, of)| of.clone()).or_else(|| {
-            let of = Type::named(name).or_else(|| named_opaque(name))?;
-            Some(Type::Type(of.into()))
+            let of = CelType::named(name).or_else(|| named_opaque(name))?;
+            Some(CelType::Type(of.into()))
         })
     }
 
-    fn select(&mut self, operand: &Expr, field: &str, is_optional: bool) -> Type {
+    fn select(&mut self, operand: &Expr, field: &str, is_optional: bool) -> CelType {
         let of = self.expr(operand);
         let of = self.types.resolved(&of, false);
         let (of, was_optional) = unwrapped(&of);
         let result = match of {
-            Type::Map(_, value) => Type::clone(value),
-            Type::Object(id) => self.field(*id, field),
-            Type::Param(_) => {
-                self.types.assign(&Type::Dyn, of);
-                Type::Dyn
+            CelType::Map(_, value) => CelType::clone(value),
+            CelType::Object(id) => self.field(*id, field),
+            CelType::Param(_) => {
+                self.types.assign(&CelType::Dyn, of);
+                CelType::Dyn
             }
-            of if of.is_dyn_or_error() => Type::Dyn,
+            of if of.is_dyn_or_error() => CelType::Dyn,
             of => {
                 let fault = format!("type '{of}' does not support field selection");
                 self.refuse(fault);
-                Type::Dyn
+                CelType::Dyn
             }
         };
         if is_optional || was_optional {
-            Type::optional(result)
+            CelType::optional(result)
         } else {
             result
         }
     }
 
-    fn field(&mut self, object: ShapeId, field: &str) -> Type {
+    fn field(&mut self, object: ShapeId, field: &str) -> CelType {
         let shapes = self.scope.shapes;
         let known = shapes.field(object, field);
         match known.and_then(|known| shapes.type_of(known.shape)) {
@@ -160,7 +160,7 @@ impl Checker<'_> {
         }
     }
 
-    fn call(&mut self, function: &str, is_member: bool, arguments: &[Expr]) -> Type {
+    fn call(&mut self, function: &str, is_member: bool, arguments: &[Expr]) -> CelType {
         let was_in_format = self.is_in_format;
         self.is_in_format |= function == "format" && is_member;
         let types: Vec<_> = arguments
@@ -170,9 +170,9 @@ impl Checker<'_> {
         self.is_in_format = was_in_format;
         if matches!(function, "_&&_" | "_||_") {
             for of in &types {
-                self.expect(&Type::Bool, of);
+                self.expect(&CelType::Bool, of);
             }
-            return Type::Bool;
+            return CelType::Bool;
         }
         let overloads: Vec<_> = declarations().of(function, self.scope.minor).collect();
         if overloads.is_empty() {
@@ -181,17 +181,17 @@ impl Checker<'_> {
         let fitting = overloads
             .iter()
             .filter(|overload| overload.is_member == is_member);
-        let mut result: Option<Type> = None;
+        let mut result: Option<CelType> = None;
         for overload in fitting {
             let Some(of) = self.fits(overload, &types) else {
                 continue;
             };
             result = Some(match result {
                 None => of,
-                Some(known) if matches!(known, Type::Dyn) || self.types.is_same(&known, &of) => {
+                Some(known) if matches!(known, CelType::Dyn) || self.types.is_same(&known, &of) => {
                     known
                 }
-                Some(_) => Type::Dyn,
+                Some(_) => CelType::Dyn,
             });
         }
         // The API server converts constants at compile time.
@@ -216,7 +216,7 @@ impl Checker<'_> {
     }
 
     /// Returns the result type if the overload accepts these argument types.
-    fn fits(&mut self, overload: &Overload, types: &[Type]) -> Option<Type> {
+    fn fits(&mut self, overload: &Overload, types: &[CelType]) -> Option<CelType> {
         if overload.arguments.len() != types.len() {
             return None;
         }
@@ -232,24 +232,24 @@ impl Checker<'_> {
             .then(|| self.types.resolved(&result, false))
     }
 
-    fn expect(&mut self, wanted: &Type, found: &Type) {
+    fn expect(&mut self, wanted: &CelType, found: &CelType) {
         if !self.types.assign(wanted, found) {
             let found = self.types.resolved(found, true);
             self.refuse(format!("expected type '{wanted}' but found '{found}'"));
         }
     }
 
-    fn list(&mut self, items: &[Item]) -> Type {
+    fn list(&mut self, items: &[ListItem]) -> CelType {
         let mut joined = None;
         for item in items {
             let of = self.expr(&item.value);
             let of = self.entry_type(of, item.is_optional);
             joined = Some(self.join(joined, of));
         }
-        Type::list(joined.unwrap_or_else(|| self.types.fresh()))
+        CelType::list(joined.unwrap_or_else(|| self.types.fresh()))
     }
 
-    fn map(&mut self, entries: &[Entry]) -> Type {
+    fn map(&mut self, entries: &[MapEntry]) -> CelType {
         let (mut key, mut value) = (None, None);
         for entry in entries {
             let of = self.expr(&entry.key);
@@ -260,27 +260,27 @@ impl Checker<'_> {
         }
         let key = key.unwrap_or_else(|| self.types.fresh());
         let value = value.unwrap_or_else(|| self.types.fresh());
-        Type::map(key, value)
+        CelType::map(key, value)
     }
 
     /// Returns the type that `?value` adds to a list or map.
-    fn entry_type(&mut self, of: Type, is_optional: bool) -> Type {
+    fn entry_type(&mut self, of: CelType, is_optional: bool) -> CelType {
         if !is_optional {
             return of;
         }
         let resolved = self.types.resolved(&of, false);
         match unwrapped(&resolved) {
             (inner, true) => inner.clone(),
-            (Type::Dyn, false) => Type::Dyn,
+            (CelType::Dyn, false) => CelType::Dyn,
             (found, false) => {
-                let wanted = Type::optional(found.clone());
+                let wanted = CelType::optional(found.clone());
                 self.refuse(format!("expected type '{wanted}' but found '{found}'"))
             }
         }
     }
 
     /// Returns the common type of a literal's items, which must be homogeneous.
-    fn join(&mut self, joined: Option<Type>, of: Type) -> Type {
+    fn join(&mut self, joined: Option<CelType>, of: CelType) -> CelType {
         let Some(joined) = joined else {
             return of;
         };
@@ -288,10 +288,10 @@ impl Checker<'_> {
             return self.types.more_general(joined, of);
         }
         if self.is_in_format {
-            return Type::Dyn;
+            return CelType::Dyn;
         }
         self.expect(&joined, &of);
-        Type::Error
+        CelType::Error
     }
 
     fn comprehension(
@@ -301,7 +301,7 @@ impl Checker<'_> {
         names: &(Box<str>, Option<Box<str>>),
         filter: Option<&Expr>,
         body: &Expr,
-    ) -> Type {
+    ) -> CelType {
         let range = self.expr(range);
         let range = self.types.resolved(&range, false);
         let (first, second) = self.range_types(&range, names.1.is_some());
@@ -312,90 +312,90 @@ impl Checker<'_> {
         }
         if let Some(filter) = filter {
             let of = self.expr(filter);
-            self.expect(&Type::Bool, &of);
+            self.expect(&CelType::Bool, &of);
         }
         let of = self.expr(body);
         self.locals.truncate(outer);
         match kind {
             Loop::All | Loop::Exists | Loop::ExistsOne => {
-                self.expect(&Type::Bool, &of);
-                Type::Bool
+                self.expect(&CelType::Bool, &of);
+                CelType::Bool
             }
             Loop::Filter => {
-                self.expect(&Type::Bool, &of);
-                Type::list(first)
+                self.expect(&CelType::Bool, &of);
+                CelType::list(first)
             }
-            Loop::Map => Type::list(of),
-            Loop::TransformMap => Type::map(first, of),
+            Loop::Map => CelType::list(of),
+            Loop::TransformMap => CelType::map(first, of),
             Loop::TransformMapEntry => of,
             Loop::SortBy => range,
         }
     }
 
     /// Returns the types of the variables of a comprehension over `range`.
-    fn range_types(&mut self, range: &Type, is_two: bool) -> (Type, Type) {
+    fn range_types(&mut self, range: &CelType, is_two: bool) -> (CelType, CelType) {
         match range {
-            Type::List(item) if is_two => (Type::Int, Type::clone(item)),
-            Type::List(item) => (Type::clone(item), Type::Error),
-            Type::Map(key, value) => (Type::clone(key), Type::clone(value)),
-            Type::Dyn | Type::Error | Type::Param(_) => {
-                self.types.assign(&Type::Dyn, range);
-                (Type::Dyn, Type::Dyn)
+            CelType::List(item) if is_two => (CelType::Int, CelType::clone(item)),
+            CelType::List(item) => (CelType::clone(item), CelType::Error),
+            CelType::Map(key, value) => (CelType::clone(key), CelType::clone(value)),
+            CelType::Dyn | CelType::Error | CelType::Param(_) => {
+                self.types.assign(&CelType::Dyn, range);
+                (CelType::Dyn, CelType::Dyn)
             }
             other => {
                 let fault = format!(
                     "expression of type '{other}' cannot be range of a comprehension (must be list, map, or dynamic)"
                 );
-                (self.refuse(fault), Type::Error)
+                (self.refuse(fault), CelType::Error)
             }
         }
     }
 
-    fn opt_map(&mut self, operand: &Expr, name: &str, body: &Expr, is_flat: bool) -> Type {
+    fn opt_map(&mut self, operand: &Expr, name: &str, body: &Expr, is_flat: bool) -> CelType {
         let of = self.expr(operand);
         let inner = self.types.fresh();
-        let wanted = Type::optional(inner.clone());
+        let wanted = CelType::optional(inner.clone());
         self.expect(&wanted, &of);
         let inner = self.types.resolved(&inner, false);
         self.locals.push((name.into(), inner));
         let of = self.expr(body);
         self.locals.pop();
         if !is_flat {
-            return Type::optional(of);
+            return CelType::optional(of);
         }
-        let result = Type::optional(self.types.fresh());
+        let result = CelType::optional(self.types.fresh());
         self.expect(&result, &of);
         self.types.resolved(&result, false)
     }
 }
 
-fn type_of(literal: &Literal) -> Type {
+fn type_of(literal: &Literal) -> CelType {
     match literal {
-        Literal::Null => Type::Null,
-        Literal::Bool(_) => Type::Bool,
-        Literal::Int(_) => Type::Int,
-        Literal::Uint(_) => Type::Uint,
-        Literal::Double(_) => Type::Double,
-        Literal::Text(_) => Type::String,
-        Literal::Bytes(_) => Type::Bytes,
+        Literal::Null => CelType::Null,
+        Literal::Bool(_) => CelType::Bool,
+        Literal::Int(_) => CelType::Int,
+        Literal::Uint(_) => CelType::Uint,
+        Literal::Double(_) => CelType::Double,
+        Literal::Text(_) => CelType::String,
+        Literal::Bytes(_) => CelType::Bytes,
     }
 }
 
-fn unwrapped(of: &Type) -> (&Type, bool) {
+fn unwrapped(of: &CelType) -> (&CelType, bool) {
     match of {
-        Type::Optional(inner) => (inner, true),
+        CelType::Optional(inner) => (inner, true),
         of => (of, false),
     }
 }
 
 /// Looks up a library type or one of the three parameterized types.
-fn named_opaque(name: &str) -> Option<Type> {
+fn named_opaque(name: &str) -> Option<CelType> {
     const OPAQUE: &[&str] = &["net.IP", "net.CIDR"];
     Some(match name {
-        "list" => Type::list(Type::Dyn),
-        "map" => Type::map(Type::Dyn, Type::Dyn),
-        "type" => Type::Type(Type::Dyn.into()),
-        "optional_type" => Type::optional(Type::Dyn),
-        _ => Type::Opaque(OPAQUE.iter().find(|own| **own == name)?),
+        "list" => CelType::list(CelType::Dyn),
+        "map" => CelType::map(CelType::Dyn, CelType::Dyn),
+        "type" => CelType::Type(CelType::Dyn.into()),
+        "optional_type" => CelType::optional(CelType::Dyn),
+        _ => CelType::Opaque(OPAQUE.iter().find(|own| **own == name)?),
     })
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::expression::{Expr, Loop};
 use super::read;
 use super::state::Evaluation;
-use super::value::{EvalError, Outcome, Value, error, no_such_overload};
+use super::value::{CelValue, EvalError, EvalResult, error, no_such_overload};
 
 impl<'e, 'v> Evaluation<'e, 'v> {
     pub(super) fn comprehension(
@@ -16,7 +16,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         names: &'e (Box<str>, Option<Box<str>>),
         filter: Option<&'e Expr>,
         body: &'e Expr,
-    ) -> Outcome<'v> {
+    ) -> EvalResult<'v> {
         let range = self.expr(range)?;
         let pairs = self.pairs(range, names.1.is_some())?;
         match kind {
@@ -27,7 +27,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
                 for pair in pairs {
                     count += i64::from(self.with(names, pair, body)?.as_bool()?);
                 }
-                Ok(Value::Bool(count == 1))
+                Ok(CelValue::Bool(count == 1))
             }
             Loop::Filter => {
                 let mut kept = Vec::new();
@@ -36,17 +36,17 @@ impl<'e, 'v> Evaluation<'e, 'v> {
                         kept.push(pair.0);
                     }
                 }
-                Ok(Value::list(kept))
+                Ok(CelValue::list(kept))
             }
             Loop::Map => {
                 let kept = self.kept(pairs, names, filter, body)?;
-                Ok(Value::list(
+                Ok(CelValue::list(
                     kept.into_iter().map(|(_, value)| value).collect(),
                 ))
             }
             Loop::TransformMap => {
                 let kept = self.kept(pairs, names, filter, body)?;
-                Ok(Value::Map(Arc::new(kept)))
+                Ok(CelValue::Map(Arc::new(kept)))
             }
             Loop::TransformMapEntry => self.joined(pairs, names, filter, body),
             Loop::SortBy => self.sorted(pairs, names, body),
@@ -56,34 +56,34 @@ impl<'e, 'v> Evaluation<'e, 'v> {
     /// Returns the variable values for each iteration: item, index and item, key, or key and value.
     fn pairs(
         &mut self,
-        range: Value<'v>,
+        range: CelValue<'v>,
         is_two: bool,
-    ) -> Result<Vec<(Value<'v>, Value<'v>)>, EvalError> {
+    ) -> Result<Vec<(CelValue<'v>, CelValue<'v>)>, EvalError> {
         match range {
-            Value::List(_) | Value::Items(..) => {
+            CelValue::List(_) | CelValue::Items(..) => {
                 let items = self.items(&range)?;
                 Ok(items
                     .into_iter()
                     .enumerate()
                     .map(|(at, item)| {
                         if is_two {
-                            (Value::size(at), item)
+                            (CelValue::size(at), item)
                         } else {
-                            (item, Value::Null)
+                            (item, CelValue::Null)
                         }
                     })
                     .collect())
             }
-            Value::Map(_) | Value::Object(..) => self.entries(&range),
+            CelValue::Map(_) | CelValue::Object(..) => self.entries(&range),
             _ => no_such_overload(),
         }
     }
 
     /// The items of a list.
-    pub(super) fn items(&mut self, list: &Value<'v>) -> Result<Vec<Value<'v>>, EvalError> {
+    pub(super) fn items(&mut self, list: &CelValue<'v>) -> Result<Vec<CelValue<'v>>, EvalError> {
         let items = match list {
-            Value::List(items) => items.to_vec(),
-            Value::Items(data, shape) => read::items(self.shapes, *data, *shape)?,
+            CelValue::List(items) => items.to_vec(),
+            CelValue::Items(data, shape) => read::items(self.shapes, *data, *shape)?,
             _ => return no_such_overload(),
         };
         self.budget.spend(items.len())?;
@@ -93,11 +93,11 @@ impl<'e, 'v> Evaluation<'e, 'v> {
     /// The keys and values of a map.
     pub(super) fn entries(
         &mut self,
-        map: &Value<'v>,
-    ) -> Result<Vec<(Value<'v>, Value<'v>)>, EvalError> {
+        map: &CelValue<'v>,
+    ) -> Result<Vec<(CelValue<'v>, CelValue<'v>)>, EvalError> {
         let entries = match map {
-            Value::Map(entries) => entries.to_vec(),
-            Value::Object(data, shape) => {
+            CelValue::Map(entries) => entries.to_vec(),
+            CelValue::Object(data, shape) => {
                 // Declared fields are looked up one by one.
                 let fields = self.shapes.fields(*shape);
                 self.budget
@@ -114,9 +114,9 @@ impl<'e, 'v> Evaluation<'e, 'v> {
     fn with(
         &mut self,
         names: &'e (Box<str>, Option<Box<str>>),
-        (first, second): (Value<'v>, Value<'v>),
+        (first, second): (CelValue<'v>, CelValue<'v>),
         body: &'e Expr,
-    ) -> Outcome<'v> {
+    ) -> EvalResult<'v> {
         let outer = self.locals.len();
         self.locals.push((&names.0, first));
         if let Some(name) = &names.1 {
@@ -130,18 +130,18 @@ impl<'e, 'v> Evaluation<'e, 'v> {
     /// Evaluates `all` or `exists`. An item that decides the result takes precedence over errors in other items.
     fn decide(
         &mut self,
-        pairs: Vec<(Value<'v>, Value<'v>)>,
+        pairs: Vec<(CelValue<'v>, CelValue<'v>)>,
         names: &'e (Box<str>, Option<Box<str>>),
         body: &'e Expr,
         decides: bool,
-    ) -> Outcome<'v> {
+    ) -> EvalResult<'v> {
         let mut failed: Option<EvalError> = None;
         for pair in pairs {
             match self
                 .with(names, pair, body)
                 .and_then(|value| value.as_bool())
             {
-                Ok(value) if value == decides => return Ok(Value::Bool(decides)),
+                Ok(value) if value == decides => return Ok(CelValue::Bool(decides)),
                 Ok(_) => {}
                 Err(EvalError::Unknown) => failed = Some(EvalError::Unknown),
                 Err(fail) => failed = failed.or(Some(fail)),
@@ -149,18 +149,18 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         }
         match failed {
             Some(fail) => Err(fail),
-            None => Ok(Value::Bool(!decides)),
+            None => Ok(CelValue::Bool(!decides)),
         }
     }
 
     /// Evaluates the body for each pair that passes the filter. Results are keyed by the pair's first element.
     fn kept(
         &mut self,
-        pairs: Vec<(Value<'v>, Value<'v>)>,
+        pairs: Vec<(CelValue<'v>, CelValue<'v>)>,
         names: &'e (Box<str>, Option<Box<str>>),
         filter: Option<&'e Expr>,
         body: &'e Expr,
-    ) -> Result<Vec<(Value<'v>, Value<'v>)>, EvalError> {
+    ) -> Result<Vec<(CelValue<'v>, CelValue<'v>)>, EvalError> {
         let mut kept = Vec::new();
         for pair in pairs {
             let passes = match filter {
@@ -177,12 +177,12 @@ impl<'e, 'v> Evaluation<'e, 'v> {
 
     fn joined(
         &mut self,
-        pairs: Vec<(Value<'v>, Value<'v>)>,
+        pairs: Vec<(CelValue<'v>, CelValue<'v>)>,
         names: &'e (Box<str>, Option<Box<str>>),
         filter: Option<&'e Expr>,
         body: &'e Expr,
-    ) -> Outcome<'v> {
-        let mut joined: Vec<(Value<'v>, Value<'v>)> = Vec::new();
+    ) -> EvalResult<'v> {
+        let mut joined: Vec<(CelValue<'v>, CelValue<'v>)> = Vec::new();
         for (_, value) in self.kept(pairs, names, filter, body)? {
             for (key, value) in self.entries(&value)? {
                 self.budget.spend(joined.len())?;
@@ -195,15 +195,15 @@ impl<'e, 'v> Evaluation<'e, 'v> {
                 joined.push((key, value));
             }
         }
-        Ok(Value::Map(Arc::new(joined)))
+        Ok(CelValue::Map(Arc::new(joined)))
     }
 
     fn sorted(
         &mut self,
-        pairs: Vec<(Value<'v>, Value<'v>)>,
+        pairs: Vec<(CelValue<'v>, CelValue<'v>)>,
         names: &'e (Box<str>, Option<Box<str>>),
         body: &'e Expr,
-    ) -> Outcome<'v> {
+    ) -> EvalResult<'v> {
         let mut keyed = Vec::new();
         for pair in pairs {
             let key = self.with(names, pair.clone(), body)?;
@@ -211,7 +211,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         }
         self.budget.spend(keyed.len().saturating_mul(8))?;
         keyed.sort_by(|(one, _), (other, _)| one.compare(other).unwrap_or(Ordering::Equal));
-        Ok(Value::list(
+        Ok(CelValue::list(
             keyed.into_iter().map(|(_, value)| value).collect(),
         ))
     }

@@ -7,12 +7,12 @@ use seaworthy_yaml::{Kind, Node, Scalar};
 
 /// A value in a manifest or in a default.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Data<'v> {
+pub(super) enum ManifestValue<'v> {
     Node(Node<'v>),
     Json(&'v serde_json::Value),
 }
 
-impl<'v> Data<'v> {
+impl<'v> ManifestValue<'v> {
     pub(super) fn kind(self) -> Kind {
         match self {
             Self::Node(node) => node.kind(),
@@ -25,7 +25,7 @@ impl<'v> Data<'v> {
     /// Returns the scalar, or `None` for a placeholder.
     pub(super) fn scalar(self) -> Option<Scalar<'v>> {
         match self {
-            Self::Node(node) => (!placeholder::is_unknown(&node.text())).then(|| node.scalar()),
+            Self::Node(node) => (!placeholder::is_placeholder(&node.text())).then(|| node.scalar()),
             Self::Json(value) => Some(match value {
                 serde_json::Value::Bool(value) => Scalar::Bool(*value),
                 serde_json::Value::String(text) => Scalar::Str(Cow::Borrowed(text)),
@@ -48,9 +48,9 @@ impl<'v> Data<'v> {
     }
 
     /// Returns the text of a scalar of any type, or `None` for a placeholder.
-    pub(super) fn written(self) -> Option<Cow<'v, str>> {
+    pub(super) fn scalar_text(self) -> Option<Cow<'v, str>> {
         match self {
-            Self::Node(node) => Some(node.text()).filter(|text| !placeholder::is_unknown(text)),
+            Self::Node(node) => Some(node.text()).filter(|text| !placeholder::is_placeholder(text)),
             Self::Json(_) => None,
         }
     }

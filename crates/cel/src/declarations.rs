@@ -4,7 +4,7 @@ use std::sync::OnceLock;
 
 use rustc_hash::FxHashMap;
 
-use super::types::{Type, split};
+use super::types::{CelType, split};
 
 /// Every function by name.
 pub(super) struct Declarations {
@@ -17,8 +17,8 @@ pub(super) struct Overload {
     pub(super) since: u8,
     /// Whether it is called on its first argument.
     pub(super) is_member: bool,
-    pub(super) arguments: Vec<Type>,
-    pub(super) result: Type,
+    pub(super) arguments: Vec<CelType>,
+    pub(super) result: CelType,
 }
 
 /// All declarations, read once.
@@ -68,9 +68,9 @@ fn line(line: &'static str) -> Option<(&'static str, Overload)> {
             arguments: receiver
                 .into_iter()
                 .chain(arguments)
-                .map(Type::parse)
+                .map(CelType::parse)
                 .collect(),
-            result: Type::parse(result),
+            result: CelType::parse(result),
         },
     ))
 }

@@ -5,7 +5,7 @@ const BRACKET: usize = 3;
 
 /// Returns an upper bound for the depth, counting nested brackets and chains of operators and selections.
 pub(super) fn levels(text: &str) -> usize {
-    let mut scan = Scan {
+    let mut scan = DepthScanner {
         rest: text,
         word: "",
         open: vec![0],
@@ -23,7 +23,7 @@ pub(super) fn levels(text: &str) -> usize {
     }
 }
 
-struct Scan<'t> {
+struct DepthScanner<'t> {
     rest: &'t str,
     /// The name or number just read.
     word: &'t str,
@@ -32,7 +32,7 @@ struct Scan<'t> {
     deepest: usize,
 }
 
-impl<'t> Scan<'t> {
+impl<'t> DepthScanner<'t> {
     /// Returns `None` if a string is unterminated or ambiguous.
     fn all(&mut self) -> Option<()> {
         while let Some(c) = self.rest.chars().next() {

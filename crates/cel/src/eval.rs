@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
-use super::expression::{Entry, Expr, Item};
+use super::expression::{Expr, ListItem, MapEntry};
 use super::state::{Evaluation, value_of};
-use super::types::Type;
-use super::value::{EvalError, Outcome, Value, error, no_such_overload};
+use super::types::CelType;
+use super::value::{CelValue, EvalError, EvalResult, error, no_such_overload};
 use super::{functions, operators, read};
 
 impl<'e, 'v> Evaluation<'e, 'v> {
-    pub(super) fn expr(&mut self, expr: &'e Expr) -> Outcome<'v> {
+    pub(super) fn expr(&mut self, expr: &'e Expr) -> EvalResult<'v> {
         self.budget.spend(1)?;
         match expr {
             Expr::Literal(literal) => Ok(value_of(literal)),
@@ -38,7 +38,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
                     let mut values = Vec::with_capacity(arguments.len());
                     for argument in arguments {
                         values.push(self.expr(argument)?);
-                        if lazy && matches!(values.as_slice(), [Value::Optional(Some(_))]) {
+                        if lazy && matches!(values.as_slice(), [CelValue::Optional(Some(_))]) {
                             break;
                         }
                     }
@@ -60,26 +60,26 @@ impl<'e, 'v> Evaluation<'e, 'v> {
                 body,
                 is_flat,
             } => {
-                let Value::Optional(inner) = self.expr(operand)? else {
+                let CelValue::Optional(inner) = self.expr(operand)? else {
                     return no_such_overload();
                 };
                 let Some(inner) = inner else {
-                    return Ok(Value::Optional(None));
+                    return Ok(CelValue::Optional(None));
                 };
-                self.locals.push((name, Value::clone(&inner)));
+                self.locals.push((name, CelValue::clone(&inner)));
                 let value = self.expr(body);
                 self.locals.pop();
                 Ok(if *is_flat {
                     value?
                 } else {
-                    Value::some(value?)
+                    CelValue::some(value?)
                 })
             }
             Expr::Struct => Err(EvalError::Unknown),
         }
     }
 
-    fn name(&mut self, name: &str) -> Outcome<'v> {
+    fn name(&mut self, name: &str) -> EvalResult<'v> {
         if let Some((_, value)) = self.locals.iter().rev().find(|(local, _)| *local == name) {
             return Ok(value.clone());
         }
@@ -88,21 +88,21 @@ impl<'e, 'v> Evaluation<'e, 'v> {
             return value.clone();
         }
         match type_named(name) {
-            Some(name) => Ok(Value::Type(name)),
+            Some(name) => Ok(CelValue::Type(name)),
             None => Err(EvalError::Unknown),
         }
     }
 
     /// Evaluates logical AND or OR. An operand that decides the result takes precedence over an error in the other.
-    fn both(&mut self, one: &'e Expr, other: &'e Expr, decides: bool) -> Outcome<'v> {
+    fn both(&mut self, one: &'e Expr, other: &'e Expr, decides: bool) -> EvalResult<'v> {
         let one = self.expr(one).and_then(|value| value.as_bool());
         if one == Ok(decides) {
-            return Ok(Value::Bool(decides));
+            return Ok(CelValue::Bool(decides));
         }
         let other = self.expr(other).and_then(|value| value.as_bool());
         match (one, other) {
-            (_, Ok(value)) if value == decides => Ok(Value::Bool(decides)),
-            (Ok(_), Ok(_)) => Ok(Value::Bool(!decides)),
+            (_, Ok(value)) if value == decides => Ok(CelValue::Bool(decides)),
+            (Ok(_), Ok(_)) => Ok(CelValue::Bool(!decides)),
             (Err(EvalError::Unknown), _) | (_, Err(EvalError::Unknown)) => Err(EvalError::Unknown),
             (Err(fail), _) | (_, Err(fail)) => Err(fail),
         }
@@ -114,19 +114,19 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         operand: &'e Expr,
         field: &str,
         is_optional: bool,
-    ) -> Outcome<'v> {
+    ) -> EvalResult<'v> {
         if !is_optional && let Some(name) = expr.qualified_name() {
             if let Some(value) = self.bindings.get(&name) {
                 return value.clone();
             }
             if let Some(name) = type_named(&name) {
-                return Ok(Value::Type(name));
+                return Ok(CelValue::Type(name));
             }
         }
         let operand = self.expr(operand)?;
         let (operand, was_optional) = match operand {
-            Value::Optional(None) => return Ok(Value::Optional(None)),
-            Value::Optional(Some(inner)) => (Value::clone(&inner), true),
+            CelValue::Optional(None) => return Ok(CelValue::Optional(None)),
+            CelValue::Optional(Some(inner)) => (CelValue::clone(&inner), true),
             operand => (operand, false),
         };
         let found = match self.field(&operand, field) {
@@ -138,28 +138,28 @@ impl<'e, 'v> Evaluation<'e, 'v> {
             (Some(value), false) => Ok(value),
             (None, false) => error(format!("no such key: {field}")),
             // A declared field that is null is absent.
-            (Some(Value::Null), true) if !operators::is_dynamic(&operand, self.shapes) => {
-                Ok(Value::Optional(None))
+            (Some(CelValue::Null), true) if !operators::is_dynamic(&operand, self.shapes) => {
+                Ok(CelValue::Optional(None))
             }
-            (found, true) => Ok(Value::Optional(found.map(Arc::new))),
+            (found, true) => Ok(CelValue::Optional(found.map(Arc::new))),
         }
     }
 
-    fn has(&mut self, operand: &'e Expr, field: &str) -> Outcome<'v> {
+    fn has(&mut self, operand: &'e Expr, field: &str) -> EvalResult<'v> {
         let operand = match self.expr(operand)? {
-            Value::Optional(None) => return Ok(Value::Bool(false)),
-            Value::Optional(Some(inner)) => Value::clone(&inner),
+            CelValue::Optional(None) => return Ok(CelValue::Bool(false)),
+            CelValue::Optional(Some(inner)) => CelValue::clone(&inner),
             operand => operand,
         };
         match self.field(&operand, field) {
-            Ok(found) => Ok(Value::Bool(match found {
+            Ok(found) => Ok(CelValue::Bool(match found {
                 // A declared field that is null is absent.
-                Some(Value::Null) => operators::is_dynamic(&operand, self.shapes),
+                Some(CelValue::Null) => operators::is_dynamic(&operand, self.shapes),
                 found => found.is_some(),
             })),
             // The field is present, although its value is unknown.
             Err(EvalError::Unknown) if operators::is_written(&operand, self.shapes, field) => {
-                Ok(Value::Bool(true))
+                Ok(CelValue::Bool(true))
             }
             Err(fail) => Err(fail),
         }
@@ -168,17 +168,18 @@ impl<'e, 'v> Evaluation<'e, 'v> {
     /// Returns the value of a field or map key.
     pub(super) fn field(
         &mut self,
-        operand: &Value<'v>,
+        operand: &CelValue<'v>,
         field: &str,
-    ) -> Result<Option<Value<'v>>, EvalError> {
+    ) -> Result<Option<CelValue<'v>>, EvalError> {
         match operand {
-            Value::Object(data, shape) => {
+            CelValue::Object(data, shape) => {
                 self.budget.spend(data.len() / 8)?;
                 read::field(self.shapes, *data, *shape, field)
             }
-            Value::Map(entries) => {
+            CelValue::Map(entries) => {
                 self.budget.spend(entries.len())?;
-                let is_it = |key: &Value<'_>| matches!(key, Value::Text(text) if **text == *field);
+                let is_it =
+                    |key: &CelValue<'_>| matches!(key, CelValue::Text(text) if **text == *field);
                 Ok(entries
                     .iter()
                     .find(|(key, _)| is_it(key))
@@ -188,33 +189,33 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         }
     }
 
-    fn list(&mut self, items: &'e [Item]) -> Outcome<'v> {
+    fn list(&mut self, items: &'e [ListItem]) -> EvalResult<'v> {
         let mut values = Vec::with_capacity(items.len());
         for item in items {
             match self.expr(&item.value)? {
-                Value::Optional(inner) if item.is_optional => {
-                    values.extend(inner.map(|inner| Value::clone(&inner)));
+                CelValue::Optional(inner) if item.is_optional => {
+                    values.extend(inner.map(|inner| CelValue::clone(&inner)));
                 }
                 _ if item.is_optional => return no_such_overload(),
                 value => values.push(value),
             }
         }
-        Ok(Value::list(values))
+        Ok(CelValue::list(values))
     }
 
-    fn map(&mut self, entries: &'e [Entry]) -> Outcome<'v> {
+    fn map(&mut self, entries: &'e [MapEntry]) -> EvalResult<'v> {
         let mut values = Vec::with_capacity(entries.len());
         for entry in entries {
             let key = self.expr(&entry.key)?;
             let value = match self.expr(&entry.value)? {
-                Value::Optional(None) if entry.is_optional => continue,
-                Value::Optional(Some(inner)) if entry.is_optional => Value::clone(&inner),
+                CelValue::Optional(None) if entry.is_optional => continue,
+                CelValue::Optional(Some(inner)) if entry.is_optional => CelValue::clone(&inner),
                 _ if entry.is_optional => return no_such_overload(),
                 value => value,
             };
             values.push((key, value));
         }
-        Ok(Value::Map(Arc::new(values)))
+        Ok(CelValue::Map(Arc::new(values)))
     }
 }
 
@@ -231,16 +232,16 @@ fn type_named(name: &str) -> Option<&'static str> {
         "net.IP",
         "net.CIDR",
     ];
-    Some(match Type::named(name) {
-        Some(Type::Bool) => "bool",
-        Some(Type::Int) => "int",
-        Some(Type::Uint) => "uint",
-        Some(Type::Double) => "double",
-        Some(Type::String) => "string",
-        Some(Type::Bytes) => "bytes",
-        Some(Type::Null) => "null_type",
-        Some(Type::Timestamp) => "google.protobuf.Timestamp",
-        Some(Type::Duration) => "google.protobuf.Duration",
+    Some(match CelType::named(name) {
+        Some(CelType::Bool) => "bool",
+        Some(CelType::Int) => "int",
+        Some(CelType::Uint) => "uint",
+        Some(CelType::Double) => "double",
+        Some(CelType::String) => "string",
+        Some(CelType::Bytes) => "bytes",
+        Some(CelType::Null) => "null_type",
+        Some(CelType::Timestamp) => "google.protobuf.Timestamp",
+        Some(CelType::Duration) => "google.protobuf.Duration",
         _ => OTHERS.iter().find(|own| **own == name)?,
     })
 }

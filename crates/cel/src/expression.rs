@@ -29,8 +29,8 @@ pub(super) enum Expr {
         /// The regular expression of `matches` and similar functions, if it is a literal.
         pattern: Option<Pattern>,
     },
-    List(Vec<Item>),
-    Map(Vec<Entry>),
+    List(Vec<ListItem>),
+    Map(Vec<MapEntry>),
     /// A comprehension over a list or a map.
     Loop {
         kind: Loop,
@@ -52,14 +52,14 @@ pub(super) enum Expr {
 
 /// A list item; `?item` is optional.
 #[derive(Debug)]
-pub(super) struct Item {
+pub(super) struct ListItem {
     pub(super) value: Expr,
     pub(super) is_optional: bool,
 }
 
 /// An entry of a map.
 #[derive(Debug)]
-pub(super) struct Entry {
+pub(super) struct MapEntry {
     pub(super) key: Expr,
     pub(super) value: Expr,
     pub(super) is_optional: bool,

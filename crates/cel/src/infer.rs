@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::types::Type;
+use super::types::CelType;
 
 /// Upper limit for one expression, because hostile input can make types grow without bound.
 const MAX_STEPS: u32 = 50_000;
@@ -11,18 +11,18 @@ const MAX_STEPS: u32 = 50_000;
 #[derive(Default)]
 pub(super) struct Inference {
     /// The inferred type of each parameter, by number.
-    known: Vec<Option<Type>>,
+    known: Vec<Option<CelType>>,
     steps: u32,
 }
 
 /// The type parameters of a signature, instantiated for one call.
-pub(super) struct Fresh(Vec<(u32, Type)>);
+pub(super) struct Fresh(Vec<(u32, CelType)>);
 
 impl Fresh {
     /// Returns the type with this call's parameters substituted.
-    pub(super) fn instance(&mut self, types: &mut Inference, of: &Type) -> Type {
+    pub(super) fn instance(&mut self, types: &mut Inference, of: &CelType) -> CelType {
         match of {
-            Type::Param(letter) => {
+            CelType::Param(letter) => {
                 if let Some((_, own)) = self.0.iter().find(|(known, _)| known == letter) {
                     return own.clone();
                 }
@@ -30,12 +30,12 @@ impl Fresh {
                 self.0.push((*letter, own.clone()));
                 own
             }
-            Type::List(of) => Type::list(self.instance(types, of)),
-            Type::Optional(of) => Type::optional(self.instance(types, of)),
-            Type::Type(of) => Type::Type(Arc::new(self.instance(types, of))),
-            Type::Map(key, value) => {
+            CelType::List(of) => CelType::list(self.instance(types, of)),
+            CelType::Optional(of) => CelType::optional(self.instance(types, of)),
+            CelType::Type(of) => CelType::Type(Arc::new(self.instance(types, of))),
+            CelType::Map(key, value) => {
                 let key = self.instance(types, key);
-                Type::map(key, self.instance(types, value))
+                CelType::map(key, self.instance(types, value))
             }
             of => of.clone(),
         }
@@ -44,9 +44,9 @@ impl Fresh {
 
 impl Inference {
     /// Creates an unbound type parameter.
-    pub(super) fn fresh(&mut self) -> Type {
+    pub(super) fn fresh(&mut self) -> CelType {
         self.known.push(None);
-        Type::Param(u32::try_from(self.known.len() - 1).unwrap_or(u32::MAX))
+        CelType::Param(u32::try_from(self.known.len() - 1).unwrap_or(u32::MAX))
     }
 
     pub(super) fn fresh_parameters(&self) -> Fresh {
@@ -63,39 +63,39 @@ impl Inference {
         self.is_spent()
     }
 
-    fn known(&self, parameter: u32) -> Option<&Type> {
+    fn known(&self, parameter: u32) -> Option<&CelType> {
         self.known.get(parameter as usize)?.as_ref()
     }
 
     /// Substitutes inferred parameters. If `is_final` is set, unbound parameters become `Dyn`.
-    pub(super) fn resolved(&mut self, of: &Type, is_final: bool) -> Type {
+    pub(super) fn resolved(&mut self, of: &CelType, is_final: bool) -> CelType {
         if self.step() {
-            return Type::Dyn;
+            return CelType::Dyn;
         }
         match of {
-            Type::Param(number) => match self.known(*number).cloned() {
+            CelType::Param(number) => match self.known(*number).cloned() {
                 Some(known) => self.resolved(&known, is_final),
-                None if is_final => Type::Dyn,
+                None if is_final => CelType::Dyn,
                 None => of.clone(),
             },
-            Type::List(of) => Type::list(self.resolved(of, is_final)),
-            Type::Optional(of) => Type::optional(self.resolved(of, is_final)),
-            Type::Type(of) => Type::Type(Arc::new(self.resolved(of, is_final))),
-            Type::Map(key, value) => {
+            CelType::List(of) => CelType::list(self.resolved(of, is_final)),
+            CelType::Optional(of) => CelType::optional(self.resolved(of, is_final)),
+            CelType::Type(of) => CelType::Type(Arc::new(self.resolved(of, is_final))),
+            CelType::Map(key, value) => {
                 let key = self.resolved(key, is_final);
-                Type::map(key, self.resolved(value, is_final))
+                CelType::map(key, self.resolved(value, is_final))
             }
             of => of.clone(),
         }
     }
 
     /// Returns whether `one` is assignable to `other`, and keeps the inferred parameters if so.
-    pub(super) fn assign(&mut self, one: &Type, other: &Type) -> bool {
+    pub(super) fn assign(&mut self, one: &CelType, other: &CelType) -> bool {
         self.assign_all(std::slice::from_ref(one), std::slice::from_ref(other))
     }
 
     /// Like `assign`, for all pairs together.
-    pub(super) fn assign_all(&mut self, ones: &[Type], others: &[Type]) -> bool {
+    pub(super) fn assign_all(&mut self, ones: &[CelType], others: &[CelType]) -> bool {
         let before = self.known.clone();
         self.steps = self
             .steps
@@ -110,36 +110,35 @@ impl Inference {
         fits
     }
 
-    fn fits(&mut self, one: &Type, other: &Type) -> bool {
+    fn fits(&mut self, one: &CelType, other: &CelType) -> bool {
         if self.step() {
             return true;
         }
-        if let Type::Param(number) = other {
+        if let CelType::Param(number) = other {
             match self.substitute(one, other, *number) {
                 (true, _) => return true,
                 (false, true) => return false,
                 (false, false) => {}
             }
         }
-        if let Type::Param(number) = one {
+        if let CelType::Param(number) = one {
             return self.substitute(other, one, *number).0;
         }
         match (one, other) {
             (one, other) if one.is_dyn_or_error() || other.is_dyn_or_error() => true,
-            (Type::Null, Type::Null) => true,
-            (Type::Null, of) | (of, Type::Null) => matches!(
+            (CelType::Null, CelType::Null) => true,
+            (CelType::Null, of) | (of, CelType::Null) => matches!(
                 of,
-                Type::Opaque(_)
-                    | Type::Optional(_)
-                    | Type::Object(_)
-                    | Type::Duration
-                    | Type::Timestamp
+                CelType::Opaque(_)
+                    | CelType::Optional(_)
+                    | CelType::Object(_)
+                    | CelType::Duration
+                    | CelType::Timestamp
             ),
-            (Type::Type(_), Type::Type(_)) => true,
-            (Type::List(one), Type::List(other)) | (Type::Optional(one), Type::Optional(other)) => {
-                self.fits(one, other)
-            }
-            (Type::Map(key, value), Type::Map(other_key, other_value)) => {
+            (CelType::Type(_), CelType::Type(_)) => true,
+            (CelType::List(one), CelType::List(other))
+            | (CelType::Optional(one), CelType::Optional(other)) => self.fits(one, other),
+            (CelType::Map(key, value), CelType::Map(other_key, other_value)) => {
                 self.fits(key, other_key) && self.fits(value, other_value)
             }
             (one, other) => is_same_leaf(one, other),
@@ -147,8 +146,8 @@ impl Inference {
     }
 
     /// Returns whether the type can be bound to the parameter, and whether the parameter was already bound.
-    fn substitute(&mut self, of: &Type, parameter: &Type, number: u32) -> (bool, bool) {
-        if matches!(of, Type::Param(own) if *own == number) {
+    fn substitute(&mut self, of: &CelType, parameter: &CelType, number: u32) -> (bool, bool) {
+        if matches!(of, CelType::Param(own) if *own == number) {
             return (true, true);
         }
         if let Some(known) = self.known(number).cloned() {
@@ -171,20 +170,20 @@ impl Inference {
         (true, false)
     }
 
-    fn set(&mut self, number: u32, of: Type) {
+    fn set(&mut self, number: u32, of: CelType) {
         if let Some(place) = self.known.get_mut(number as usize) {
             *place = Some(of);
         }
     }
 
     /// Returns whether the parameter occurs in the type.
-    fn is_within(&mut self, parameter: &Type, of: &Type) -> bool {
+    fn is_within(&mut self, parameter: &CelType, of: &CelType) -> bool {
         if self.step() {
             return true;
         }
         match of {
-            Type::Param(number) => {
-                if matches!(parameter, Type::Param(own) if own == number) {
+            CelType::Param(number) => {
+                if matches!(parameter, CelType::Param(own) if own == number) {
                     return true;
                 }
                 match self.known(*number).cloned() {
@@ -192,8 +191,10 @@ impl Inference {
                     None => false,
                 }
             }
-            Type::List(of) | Type::Optional(of) | Type::Type(of) => self.is_within(parameter, of),
-            Type::Map(key, value) => {
+            CelType::List(of) | CelType::Optional(of) | CelType::Type(of) => {
+                self.is_within(parameter, of)
+            }
+            CelType::Map(key, value) => {
                 self.is_within(parameter, key) || self.is_within(parameter, value)
             }
             _ => false,
@@ -201,7 +202,7 @@ impl Inference {
     }
 
     /// Returns the more general of two compatible types.
-    pub(super) fn more_general(&mut self, one: Type, other: Type) -> Type {
+    pub(super) fn more_general(&mut self, one: CelType, other: CelType) -> CelType {
         if self.is_equal_or_less_specific(&one, &other) {
             one
         } else {
@@ -209,18 +210,19 @@ impl Inference {
         }
     }
 
-    fn is_equal_or_less_specific(&mut self, one: &Type, other: &Type) -> bool {
+    fn is_equal_or_less_specific(&mut self, one: &CelType, other: &CelType) -> bool {
         if self.step() {
             return true;
         }
         match (one, other) {
-            (Type::Dyn | Type::Param(_), _) => true,
-            (_, Type::Dyn | Type::Param(_)) => false,
-            (Type::Type(_), Type::Type(_)) => true,
-            (Type::List(one), Type::List(other)) | (Type::Optional(one), Type::Optional(other)) => {
+            (CelType::Dyn | CelType::Param(_), _) => true,
+            (_, CelType::Dyn | CelType::Param(_)) => false,
+            (CelType::Type(_), CelType::Type(_)) => true,
+            (CelType::List(one), CelType::List(other))
+            | (CelType::Optional(one), CelType::Optional(other)) => {
                 self.is_equal_or_less_specific(one, other)
             }
-            (Type::Map(key, value), Type::Map(other_key, other_value)) => {
+            (CelType::Map(key, value), CelType::Map(other_key, other_value)) => {
                 self.is_equal_or_less_specific(key, other_key)
                     && self.is_equal_or_less_specific(value, other_value)
             }
@@ -228,15 +230,15 @@ impl Inference {
         }
     }
 
-    pub(super) fn is_same(&mut self, one: &Type, other: &Type) -> bool {
+    pub(super) fn is_same(&mut self, one: &CelType, other: &CelType) -> bool {
         if self.step() {
             return true;
         }
         match (one, other) {
-            (Type::List(one), Type::List(other))
-            | (Type::Optional(one), Type::Optional(other))
-            | (Type::Type(one), Type::Type(other)) => self.is_same(one, other),
-            (Type::Map(key, value), Type::Map(other_key, other_value)) => {
+            (CelType::List(one), CelType::List(other))
+            | (CelType::Optional(one), CelType::Optional(other))
+            | (CelType::Type(one), CelType::Type(other)) => self.is_same(one, other),
+            (CelType::Map(key, value), CelType::Map(other_key, other_value)) => {
                 self.is_same(key, other_key) && self.is_same(value, other_value)
             }
             (one, other) => is_same_leaf(one, other),
@@ -245,12 +247,12 @@ impl Inference {
 }
 
 /// Returns whether two types without parameters are equal.
-fn is_same_leaf(one: &Type, other: &Type) -> bool {
+fn is_same_leaf(one: &CelType, other: &CelType) -> bool {
     match (one, other) {
-        (Type::Object(one), Type::Object(other)) => one == other,
-        (Type::Opaque(one), Type::Opaque(other)) => one == other,
-        (Type::Param(one), Type::Param(other)) => one == other,
-        (Type::List(_) | Type::Map(..) | Type::Optional(_) | Type::Type(_), _) => false,
+        (CelType::Object(one), CelType::Object(other)) => one == other,
+        (CelType::Opaque(one), CelType::Opaque(other)) => one == other,
+        (CelType::Param(one), CelType::Param(other)) => one == other,
+        (CelType::List(_) | CelType::Map(..) | CelType::Optional(_) | CelType::Type(_), _) => false,
         (one, other) => std::mem::discriminant(one) == std::mem::discriminant(other),
     }
 }

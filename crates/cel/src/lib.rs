@@ -22,19 +22,19 @@ mod types;
 mod url;
 mod value;
 
-pub use check::Scope;
-pub use shape::{Absence, Field, ListOrder, Shape, ShapeKind, Shapes, escaped};
-pub use types::{ShapeId, Type};
+pub use check::TypeScope;
+pub use shape::{Absence, ListOrder, Shape, ShapeField, ShapeKind, Shapes, escaped};
+pub use types::{CelType, ShapeId};
 
 use seaworthy_base::budget::Budget;
 use seaworthy_yaml::Node;
 
 use check::Mismatch;
-use data::Data;
+use data::ManifestValue;
 use expression::Expr;
 use state::Evaluation;
-use syntax::Failure;
-use value::{EvalError, Outcome, Value};
+use syntax::ParseFailure;
+use value::{CelValue, EvalError, EvalResult};
 
 /// A parsed expression.
 #[derive(Debug)]
@@ -70,8 +70,8 @@ impl Expression {
     pub fn parse(text: &str) -> Result<Self, CompileError> {
         match syntax::parse(text) {
             Ok(expr) => Ok(Self(expr)),
-            Err(Failure::Refused(words)) => Err(CompileError::Refused(words)),
-            Err(Failure::TooLarge) => Err(CompileError::Unsupported),
+            Err(ParseFailure::Refused(words)) => Err(CompileError::Refused(words)),
+            Err(ParseFailure::TooLarge) => Err(CompileError::Unsupported),
         }
     }
 
@@ -79,7 +79,7 @@ impl Expression {
     ///
     /// # Errors
     /// If a name is undeclared or a call has no matching overload.
-    pub fn type_in(&self, scope: Scope<'_>) -> Result<Type, CompileError> {
+    pub fn type_in(&self, scope: TypeScope<'_>) -> Result<CelType, CompileError> {
         check::check(&self.0, scope).map_err(|mismatch| match mismatch {
             Mismatch::Refused(words) => CompileError::Refused(words),
             Mismatch::TooLarge => CompileError::Unsupported,
@@ -96,8 +96,8 @@ impl Expression {
     #[must_use]
     pub fn evaluate(&self, bindings: &Bindings<'_>, budget: &Budget) -> Truth {
         match self.value(bindings, budget) {
-            Ok(Value::Bool(true)) => Truth::True,
-            Ok(Value::Bool(false)) => Truth::False,
+            Ok(CelValue::Bool(true)) => Truth::True,
+            Ok(CelValue::Bool(false)) => Truth::False,
             Ok(_) | Err(EvalError::Unknown) => Truth::Unknown,
             Err(EvalError::Error(words)) => Truth::Error(words),
         }
@@ -107,12 +107,12 @@ impl Expression {
     #[must_use]
     pub fn text(&self, bindings: &Bindings<'_>, budget: &Budget) -> Option<String> {
         match self.value(bindings, budget) {
-            Ok(Value::Text(text)) => Some(text.to_string()),
+            Ok(CelValue::Text(text)) => Some(text.to_string()),
             _ => None,
         }
     }
 
-    fn value<'v>(&self, bindings: &Bindings<'v>, budget: &Budget) -> Outcome<'v> {
+    fn value<'v>(&self, bindings: &Bindings<'v>, budget: &Budget) -> EvalResult<'v> {
         let mut evaluation = Evaluation {
             bindings,
             shapes: bindings.shapes,
@@ -128,7 +128,7 @@ impl Expression {
 #[derive(Debug)]
 pub struct Bindings<'v> {
     shapes: &'v Shapes,
-    values: Vec<(String, Outcome<'v>)>,
+    values: Vec<(String, EvalResult<'v>)>,
 }
 
 impl<'v> Bindings<'v> {
@@ -143,22 +143,28 @@ impl<'v> Bindings<'v> {
 
     /// Binds a variable to a node of a manifest.
     pub fn node(&mut self, name: &str, node: Node<'v>, shape: ShapeId) {
-        self.add(name, read::read(self.shapes, Data::Node(node), shape));
+        self.add(
+            name,
+            read::read(self.shapes, ManifestValue::Node(node), shape),
+        );
     }
 
     /// Binds a variable to a JSON value.
     pub fn json(&mut self, name: &str, value: &'v serde_json::Value, shape: ShapeId) {
-        self.add(name, read::read(self.shapes, Data::Json(value), shape));
+        self.add(
+            name,
+            read::read(self.shapes, ManifestValue::Json(value), shape),
+        );
     }
 
     /// Binds a variable to null.
     pub fn null(&mut self, name: &str) {
-        self.add(name, Ok(Value::Null));
+        self.add(name, Ok(CelValue::Null));
     }
 
     /// Binds a variable to an empty optional.
     pub fn nothing(&mut self, name: &str) {
-        self.add(name, Ok(Value::Optional(None)));
+        self.add(name, Ok(CelValue::Optional(None)));
     }
 
     /// Declares a variable whose value is unknown.
@@ -175,15 +181,15 @@ impl<'v> Bindings<'v> {
     /// Wraps the variable that was added last in an optional value.
     pub fn make_last_optional(&mut self) {
         if let Some((_, Ok(value))) = self.values.last_mut() {
-            *value = Value::Optional(Some(value.clone().into()));
+            *value = CelValue::Optional(Some(value.clone().into()));
         }
     }
 
-    fn add(&mut self, name: &str, value: Outcome<'v>) {
+    fn add(&mut self, name: &str, value: EvalResult<'v>) {
         self.values.push((name.to_owned(), value));
     }
 
-    fn get(&self, name: &str) -> Option<&Outcome<'v>> {
+    fn get(&self, name: &str) -> Option<&EvalResult<'v>> {
         self.values
             .iter()
             .find(|(own, _)| own == name)

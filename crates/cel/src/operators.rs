@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::read;
 use super::shape::{ListOrder, ShapeKind, Shapes, field_named};
 use super::state::Evaluation;
-use super::value::{EvalError, Outcome, Value, error, no_such_overload};
+use super::value::{CelValue, EvalError, EvalResult, error, no_such_overload};
 
 /// Returns whether the second argument is evaluated only if the first is empty.
 pub(super) fn is_lazy(function: &str) -> bool {
@@ -14,8 +14,8 @@ pub(super) fn is_lazy(function: &str) -> bool {
 }
 
 /// Whether the fields of a value are not declared.
-pub(super) fn is_dynamic(operand: &Value<'_>, shapes: &Shapes) -> bool {
-    let Value::Object(_, shape) = operand else {
+pub(super) fn is_dynamic(operand: &CelValue<'_>, shapes: &Shapes) -> bool {
+    let CelValue::Object(_, shape) = operand else {
         return true;
     };
     let of = shapes.get(*shape).map(|shape| &shape.of);
@@ -23,8 +23,8 @@ pub(super) fn is_dynamic(operand: &Value<'_>, shapes: &Shapes) -> bool {
 }
 
 /// Returns whether the field is present, with any value.
-pub(super) fn is_written(operand: &Value<'_>, shapes: &Shapes, field: &str) -> bool {
-    let Value::Object(data, shape) = operand else {
+pub(super) fn is_written(operand: &CelValue<'_>, shapes: &Shapes, field: &str) -> bool {
+    let CelValue::Object(data, shape) = operand else {
         return false;
     };
     let key = match shapes.get(*shape).map(|shape| &shape.of) {
@@ -40,20 +40,22 @@ impl<'v> Evaluation<'_, 'v> {
     pub(super) fn operator(
         &mut self,
         function: &str,
-        arguments: &[Value<'v>],
-    ) -> Option<Outcome<'v>> {
+        arguments: &[CelValue<'v>],
+    ) -> Option<EvalResult<'v>> {
         Some(match (function, arguments) {
-            ("_==_", [one, other]) => self.is_equal(one, other).map(Value::Bool),
-            ("_!=_", [one, other]) => self.is_equal(one, other).map(|equal| Value::Bool(!equal)),
+            ("_==_", [one, other]) => self.is_equal(one, other).map(CelValue::Bool),
+            ("_!=_", [one, other]) => self
+                .is_equal(one, other)
+                .map(|equal| CelValue::Bool(!equal)),
             ("_<_", [one, other]) => ordered(one, other, |order| order == Ordering::Less),
             ("_<=_", [one, other]) => ordered(one, other, |order| order != Ordering::Greater),
             ("_>_", [one, other]) => ordered(one, other, |order| order == Ordering::Greater),
             ("_>=_", [one, other]) => ordered(one, other, |order| order != Ordering::Less),
-            ("!_", [value]) => value.as_bool().map(|value| Value::Bool(!value)),
+            ("!_", [value]) => value.as_bool().map(|value| CelValue::Bool(!value)),
             ("-_", [value]) => negated(value),
             ("_+_", [one, other]) => self.sum(one, other),
             ("_-_" | "_*_" | "_/_" | "_%_", [one, other]) => arithmetic(function, one, other),
-            ("@in", [item, range]) => self.is_in(item, range).map(Value::Bool),
+            ("@in", [item, range]) => self.is_in(item, range).map(CelValue::Bool),
             ("_[_]", [range, index]) => self.indexed(range, index),
             ("_[?_]", [range, index]) => self.optionally_indexed(range, index),
             _ => return None,
@@ -62,32 +64,36 @@ impl<'v> Evaluation<'_, 'v> {
 
     pub(super) fn is_equal(
         &mut self,
-        one: &Value<'v>,
-        other: &Value<'v>,
+        one: &CelValue<'v>,
+        other: &CelValue<'v>,
     ) -> Result<bool, EvalError> {
         self.budget.spend(1)?;
-        if let (Value::Text(one), Value::Text(other)) = (one, other) {
+        if let (CelValue::Text(one), CelValue::Text(other)) = (one, other) {
             self.budget.spend_bytes(one.len().min(other.len()))?;
         }
         if let Some(equal) = one.is_equal_leaf(other) {
             return Ok(equal);
         }
         match (one, other) {
-            (Value::Optional(None), Value::Optional(None)) => Ok(true),
-            (Value::Optional(Some(one)), Value::Optional(Some(other))) => {
+            (CelValue::Optional(None), CelValue::Optional(None)) => Ok(true),
+            (CelValue::Optional(Some(one)), CelValue::Optional(Some(other))) => {
                 self.deeper(|it| it.is_equal(one, other))
             }
-            (Value::List(_) | Value::Items(..), Value::List(_) | Value::Items(..)) => {
+            (CelValue::List(_) | CelValue::Items(..), CelValue::List(_) | CelValue::Items(..)) => {
                 self.deeper(|it| it.is_equal_list(one, other))
             }
-            (Value::Map(_) | Value::Object(..), Value::Map(_) | Value::Object(..)) => {
+            (CelValue::Map(_) | CelValue::Object(..), CelValue::Map(_) | CelValue::Object(..)) => {
                 self.deeper(|it| it.is_equal_map(one, other))
             }
             _ => Ok(false),
         }
     }
 
-    fn is_equal_list(&mut self, one: &Value<'v>, other: &Value<'v>) -> Result<bool, EvalError> {
+    fn is_equal_list(
+        &mut self,
+        one: &CelValue<'v>,
+        other: &CelValue<'v>,
+    ) -> Result<bool, EvalError> {
         let order = self.order(one);
         let (one, other) = (self.items(one)?, self.items(other)?);
         if one.len() != other.len() {
@@ -109,9 +115,9 @@ impl<'v> Evaluation<'_, 'v> {
         Ok(true)
     }
 
-    fn order(&self, list: &Value<'v>) -> ListOrder {
+    fn order(&self, list: &CelValue<'v>) -> ListOrder {
         match list {
-            Value::Items(_, shape) => match self.shapes.get(*shape).map(|shape| &shape.of) {
+            CelValue::Items(_, shape) => match self.shapes.get(*shape).map(|shape| &shape.of) {
                 Some(ShapeKind::List(_, order)) => order.clone(),
                 _ => ListOrder::Atomic,
             },
@@ -122,8 +128,8 @@ impl<'v> Evaluation<'_, 'v> {
     /// Returns the position of an equal item in an unordered list.
     fn position(
         &mut self,
-        items: &[Value<'v>],
-        wanted: &Value<'v>,
+        items: &[CelValue<'v>],
+        wanted: &CelValue<'v>,
         _: &ListOrder,
     ) -> Result<Option<usize>, EvalError> {
         for (at, item) in items.iter().enumerate() {
@@ -134,7 +140,11 @@ impl<'v> Evaluation<'_, 'v> {
         Ok(None)
     }
 
-    fn is_equal_map(&mut self, one: &Value<'v>, other: &Value<'v>) -> Result<bool, EvalError> {
+    fn is_equal_map(
+        &mut self,
+        one: &CelValue<'v>,
+        other: &CelValue<'v>,
+    ) -> Result<bool, EvalError> {
         let (one, other) = (self.entries(one)?, self.entries(other)?);
         if one.len() != other.len() {
             return Ok(false);
@@ -152,17 +162,17 @@ impl<'v> Evaluation<'_, 'v> {
         Ok(true)
     }
 
-    fn sum(&mut self, one: &Value<'v>, other: &Value<'v>) -> Outcome<'v> {
+    fn sum(&mut self, one: &CelValue<'v>, other: &CelValue<'v>) -> EvalResult<'v> {
         match (one, other) {
-            (Value::Text(one), Value::Text(other)) => {
+            (CelValue::Text(one), CelValue::Text(other)) => {
                 self.budget.spend_bytes(one.len() + other.len())?;
-                Ok(Value::Text(format!("{one}{other}").into()))
+                Ok(CelValue::Text(format!("{one}{other}").into()))
             }
-            (Value::Bytes(one), Value::Bytes(other)) => {
+            (CelValue::Bytes(one), CelValue::Bytes(other)) => {
                 self.budget.spend_bytes(one.len() + other.len())?;
-                Ok(Value::Bytes([&**one, &**other].concat().into()))
+                Ok(CelValue::Bytes([&**one, &**other].concat().into()))
             }
-            (Value::List(_) | Value::Items(..), Value::List(_) | Value::Items(..)) => {
+            (CelValue::List(_) | CelValue::Items(..), CelValue::List(_) | CelValue::Items(..)) => {
                 self.joined_lists(one, other)
             }
             (one, other) => arithmetic("_+_", one, other),
@@ -170,7 +180,7 @@ impl<'v> Evaluation<'_, 'v> {
     }
 
     /// Concatenates lists. Sets drop duplicates, and in keyed lists a later item replaces the item with the same keys.
-    fn joined_lists(&mut self, one: &Value<'v>, other: &Value<'v>) -> Outcome<'v> {
+    fn joined_lists(&mut self, one: &CelValue<'v>, other: &CelValue<'v>) -> EvalResult<'v> {
         let order = self.order(one);
         let (mut joined, added) = (self.items(one)?, self.items(other)?);
         match order {
@@ -185,12 +195,12 @@ impl<'v> Evaluation<'_, 'v> {
             // The result would still be compared by keys, which a plain list cannot represent.
             ListOrder::Keys(_) => return Err(EvalError::Unknown),
         }
-        Ok(Value::list(joined))
+        Ok(CelValue::list(joined))
     }
 
-    fn is_in(&mut self, item: &Value<'v>, range: &Value<'v>) -> Result<bool, EvalError> {
+    fn is_in(&mut self, item: &CelValue<'v>, range: &CelValue<'v>) -> Result<bool, EvalError> {
         match range {
-            Value::List(_) | Value::Items(..) => {
+            CelValue::List(_) | CelValue::Items(..) => {
                 for other in self.items(range)? {
                     if self.is_equal(item, &other)? {
                         return Ok(true);
@@ -198,15 +208,19 @@ impl<'v> Evaluation<'_, 'v> {
                 }
                 Ok(false)
             }
-            Value::Map(_) | Value::Object(..) => Ok(self.under(range, item)?.is_some()),
+            CelValue::Map(_) | CelValue::Object(..) => Ok(self.under(range, item)?.is_some()),
             _ => no_such_overload(),
         }
     }
 
     /// Looks up a key in a map.
-    fn under(&mut self, map: &Value<'v>, key: &Value<'v>) -> Result<Option<Value<'v>>, EvalError> {
+    fn under(
+        &mut self,
+        map: &CelValue<'v>,
+        key: &CelValue<'v>,
+    ) -> Result<Option<CelValue<'v>>, EvalError> {
         match (map, key) {
-            (Value::Object(data, shape), Value::Text(key)) => {
+            (CelValue::Object(data, shape), CelValue::Text(key)) => {
                 let shape_of = self.shapes.get(*shape).map(|shape| &shape.of);
                 if matches!(shape_of, Some(ShapeKind::Object(_))) {
                     return no_such_overload();
@@ -214,8 +228,8 @@ impl<'v> Evaluation<'_, 'v> {
                 self.budget.spend(data.len() / 8)?;
                 read::field(self.shapes, *data, *shape, key)
             }
-            (Value::Object(..), _) => no_such_overload(),
-            (Value::Map(entries), key) => {
+            (CelValue::Object(..), _) => no_such_overload(),
+            (CelValue::Map(entries), key) => {
                 self.budget.spend(entries.len())?;
                 let found = entries
                     .iter()
@@ -226,103 +240,103 @@ impl<'v> Evaluation<'_, 'v> {
         }
     }
 
-    fn indexed(&mut self, range: &Value<'v>, index: &Value<'v>) -> Outcome<'v> {
+    fn indexed(&mut self, range: &CelValue<'v>, index: &CelValue<'v>) -> EvalResult<'v> {
         match range {
-            Value::List(_) | Value::Items(..) => {
+            CelValue::List(_) | CelValue::Items(..) => {
                 let items = self.items(range)?;
                 read::item(&items, whole(index)?)
             }
-            Value::Map(_) | Value::Object(..) => match self.under(range, index)? {
+            CelValue::Map(_) | CelValue::Object(..) => match self.under(range, index)? {
                 Some(value) => Ok(value),
                 None => error(format!("no such key: {}", shown(index))),
             },
-            Value::Optional(Some(inner)) => self.optionally_indexed(inner, index),
-            Value::Optional(None) => Ok(Value::Optional(None)),
+            CelValue::Optional(Some(inner)) => self.optionally_indexed(inner, index),
+            CelValue::Optional(None) => Ok(CelValue::Optional(None)),
             _ => no_such_overload(),
         }
     }
 
-    fn optionally_indexed(&mut self, range: &Value<'v>, index: &Value<'v>) -> Outcome<'v> {
+    fn optionally_indexed(&mut self, range: &CelValue<'v>, index: &CelValue<'v>) -> EvalResult<'v> {
         let found = match range {
-            Value::List(_) | Value::Items(..) => {
+            CelValue::List(_) | CelValue::Items(..) => {
                 let at = usize::try_from(whole(index)?).ok();
                 let items = self.items(range)?;
                 at.and_then(|at| items.get(at).cloned())
             }
-            Value::Map(_) | Value::Object(..) => self.under(range, index)?,
-            Value::Optional(Some(inner)) => return self.optionally_indexed(inner, index),
-            Value::Optional(None) => None,
+            CelValue::Map(_) | CelValue::Object(..) => self.under(range, index)?,
+            CelValue::Optional(Some(inner)) => return self.optionally_indexed(inner, index),
+            CelValue::Optional(None) => None,
             _ => return no_such_overload(),
         };
-        Ok(Value::Optional(found.map(Arc::new)))
+        Ok(CelValue::Optional(found.map(Arc::new)))
     }
 }
 
-fn whole(index: &Value<'_>) -> Result<i64, EvalError> {
+fn whole(index: &CelValue<'_>) -> Result<i64, EvalError> {
     match index {
-        Value::Int(value) => Ok(*value),
-        Value::Uint(value) => i64::try_from(*value).or_else(|_| no_such_overload()),
-        Value::Double(value) if value.fract() == 0.0 && value.abs() < 1e15 => Ok(*value as i64),
+        CelValue::Int(value) => Ok(*value),
+        CelValue::Uint(value) => i64::try_from(*value).or_else(|_| no_such_overload()),
+        CelValue::Double(value) if value.fract() == 0.0 && value.abs() < 1e15 => Ok(*value as i64),
         _ => no_such_overload(),
     }
 }
 
-fn shown(key: &Value<'_>) -> String {
+fn shown(key: &CelValue<'_>) -> String {
     match key {
-        Value::Text(text) => text.to_string(),
-        Value::Int(value) => value.to_string(),
-        Value::Uint(value) => value.to_string(),
-        Value::Bool(value) => value.to_string(),
+        CelValue::Text(text) => text.to_string(),
+        CelValue::Int(value) => value.to_string(),
+        CelValue::Uint(value) => value.to_string(),
+        CelValue::Bool(value) => value.to_string(),
         _ => "…".to_owned(),
     }
 }
 
 fn ordered<'v>(
-    one: &Value<'v>,
-    other: &Value<'v>,
+    one: &CelValue<'v>,
+    other: &CelValue<'v>,
     holds: impl Fn(Ordering) -> bool,
-) -> Outcome<'v> {
+) -> EvalResult<'v> {
     match one.compare(other) {
-        Some(order) => Ok(Value::Bool(holds(order))),
+        Some(order) => Ok(CelValue::Bool(holds(order))),
         // NaN.
-        None if one.is_number() && other.is_number() => Ok(Value::Bool(false)),
+        None if one.is_number() && other.is_number() => Ok(CelValue::Bool(false)),
         None => no_such_overload(),
     }
 }
 
-fn negated<'v>(value: &Value<'v>) -> Outcome<'v> {
+fn negated<'v>(value: &CelValue<'v>) -> EvalResult<'v> {
     match value {
-        Value::Int(value) => checked(value.checked_neg().map(Value::Int)),
-        Value::Double(value) => Ok(Value::Double(-value)),
-        Value::Duration(value) => checked(value.checked_neg().map(Value::Duration)),
+        CelValue::Int(value) => checked(value.checked_neg().map(CelValue::Int)),
+        CelValue::Double(value) => Ok(CelValue::Double(-value)),
+        CelValue::Duration(value) => checked(value.checked_neg().map(CelValue::Duration)),
         _ => no_such_overload(),
     }
 }
 
-fn checked(value: Option<Value<'_>>) -> Outcome<'_> {
+fn checked(value: Option<CelValue<'_>>) -> EvalResult<'_> {
     value.map_or_else(|| error("integer overflow"), Ok)
 }
 
-fn arithmetic<'v>(function: &str, one: &Value<'v>, other: &Value<'v>) -> Outcome<'v> {
+fn arithmetic<'v>(function: &str, one: &CelValue<'v>, other: &CelValue<'v>) -> EvalResult<'v> {
     match (one, other) {
-        (Value::Int(one), Value::Int(other)) => match (function, other) {
+        (CelValue::Int(one), CelValue::Int(other)) => match (function, other) {
             ("_/_", 0) => error("division by zero"),
             ("_%_", 0) => error("modulus by zero"),
-            _ => checked(integers(function, *one, *other).map(Value::Int)),
+            _ => checked(integers(function, *one, *other).map(CelValue::Int)),
         },
-        (Value::Uint(one), Value::Uint(other)) => match (function, other) {
+        (CelValue::Uint(one), CelValue::Uint(other)) => match (function, other) {
             ("_/_", 0) => error("division by zero"),
             ("_%_", 0) => error("modulus by zero"),
             _ => match unsigned(function, *one, *other) {
-                Some(value) => Ok(Value::Uint(value)),
+                Some(value) => Ok(CelValue::Uint(value)),
                 None => error("unsigned integer overflow"),
             },
         },
-        (Value::Double(one), Value::Double(other)) => match function {
-            "_+_" => Ok(Value::Double(one + other)),
-            "_-_" => Ok(Value::Double(one - other)),
-            "_*_" => Ok(Value::Double(one * other)),
-            "_/_" => Ok(Value::Double(one / other)),
+        (CelValue::Double(one), CelValue::Double(other)) => match function {
+            "_+_" => Ok(CelValue::Double(one + other)),
+            "_-_" => Ok(CelValue::Double(one - other)),
+            "_*_" => Ok(CelValue::Double(one * other)),
+            "_/_" => Ok(CelValue::Double(one / other)),
             _ => no_such_overload(),
         },
         _ => times(function, one, other),
@@ -349,23 +363,23 @@ fn unsigned(function: &str, one: u64, other: u64) -> Option<u64> {
     }
 }
 
-fn times<'v>(function: &str, one: &Value<'v>, other: &Value<'v>) -> Outcome<'v> {
+fn times<'v>(function: &str, one: &CelValue<'v>, other: &CelValue<'v>) -> EvalResult<'v> {
     let found = match (function, one, other) {
-        ("_+_", Value::Duration(one), Value::Duration(other)) => {
-            one.checked_add(*other).map(Value::Duration)
+        ("_+_", CelValue::Duration(one), CelValue::Duration(other)) => {
+            one.checked_add(*other).map(CelValue::Duration)
         }
-        ("_-_", Value::Duration(one), Value::Duration(other)) => {
-            one.checked_sub(*other).map(Value::Duration)
+        ("_-_", CelValue::Duration(one), CelValue::Duration(other)) => {
+            one.checked_sub(*other).map(CelValue::Duration)
         }
-        ("_+_", Value::Timestamp(time), Value::Duration(by))
-        | ("_+_", Value::Duration(by), Value::Timestamp(time)) => {
-            time.plus(i128::from(*by)).map(Value::Timestamp)
+        ("_+_", CelValue::Timestamp(time), CelValue::Duration(by))
+        | ("_+_", CelValue::Duration(by), CelValue::Timestamp(time)) => {
+            time.plus(i128::from(*by)).map(CelValue::Timestamp)
         }
-        ("_-_", Value::Timestamp(time), Value::Duration(by)) => {
-            time.plus(-i128::from(*by)).map(Value::Timestamp)
+        ("_-_", CelValue::Timestamp(time), CelValue::Duration(by)) => {
+            time.plus(-i128::from(*by)).map(CelValue::Timestamp)
         }
-        ("_-_", Value::Timestamp(one), Value::Timestamp(other)) => {
-            one.since(*other).map(Value::Duration)
+        ("_-_", CelValue::Timestamp(one), CelValue::Timestamp(other)) => {
+            one.since(*other).map(CelValue::Duration)
         }
         _ => return no_such_overload(),
     };

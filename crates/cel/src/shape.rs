@@ -3,7 +3,7 @@
 use rustc_hash::FxHashMap;
 use seaworthy_yaml::Node;
 
-use super::types::{ShapeId, Type};
+use super::types::{CelType, ShapeId};
 
 /// The shapes of one schema, which refer to each other by index.
 #[derive(Debug, Default)]
@@ -51,7 +51,7 @@ pub enum ShapeKind {
     /// Values of one shape under any keys.
     Map(ShapeId),
     /// Declared fields, by the name that expressions use.
-    Object(FxHashMap<Box<str>, Field>),
+    Object(FxHashMap<Box<str>, ShapeField>),
     /// A library type, which never occurs in a manifest.
     Opaque(&'static str),
 }
@@ -69,7 +69,7 @@ pub enum Absence {
 
 /// A field of an object.
 #[derive(Clone, Debug)]
-pub struct Field {
+pub struct ShapeField {
     /// The key in the manifest.
     pub key: Box<str>,
     /// The shape of the value.
@@ -115,7 +115,7 @@ impl Shapes {
     }
 
     /// The field of an object by the name that expressions use.
-    pub(super) fn field(&self, object: ShapeId, name: &str) -> Option<&Field> {
+    pub(super) fn field(&self, object: ShapeId, name: &str) -> Option<&ShapeField> {
         match &self.get(object)?.of {
             ShapeKind::Object(fields) => field_named(fields, name),
             _ => None,
@@ -124,30 +124,30 @@ impl Shapes {
 
     /// Returns the type of a shape, or `None` if expressions cannot access it.
     #[must_use]
-    pub fn type_of(&self, id: ShapeId) -> Option<Type> {
+    pub fn type_of(&self, id: ShapeId) -> Option<CelType> {
         Some(match &self.get(id)?.of {
-            ShapeKind::Anything | ShapeKind::Served(_) => Type::Dyn,
+            ShapeKind::Anything | ShapeKind::Served(_) => CelType::Dyn,
             ShapeKind::Hidden => return None,
-            ShapeKind::Bool => Type::Bool,
-            ShapeKind::Int => Type::Int,
-            ShapeKind::Double => Type::Double,
-            ShapeKind::String => Type::String,
-            ShapeKind::Bytes => Type::Bytes,
-            ShapeKind::Timestamp => Type::Timestamp,
-            ShapeKind::Duration => Type::Duration,
-            ShapeKind::List(of, _) => Type::list(self.type_of(*of)?),
-            ShapeKind::Map(of) => Type::map(Type::String, self.type_of(*of)?),
-            ShapeKind::Object(_) => Type::Object(id),
-            ShapeKind::Opaque(name) => Type::Opaque(name),
+            ShapeKind::Bool => CelType::Bool,
+            ShapeKind::Int => CelType::Int,
+            ShapeKind::Double => CelType::Double,
+            ShapeKind::String => CelType::String,
+            ShapeKind::Bytes => CelType::Bytes,
+            ShapeKind::Timestamp => CelType::Timestamp,
+            ShapeKind::Duration => CelType::Duration,
+            ShapeKind::List(of, _) => CelType::list(self.type_of(*of)?),
+            ShapeKind::Map(of) => CelType::map(CelType::String, self.type_of(*of)?),
+            ShapeKind::Object(_) => CelType::Object(id),
+            ShapeKind::Opaque(name) => CelType::Opaque(name),
         })
     }
 }
 
 /// Looks up a field by its name in expressions. Reserved words also match without escaping.
 pub(super) fn field_named<'f>(
-    fields: &'f FxHashMap<Box<str>, Field>,
+    fields: &'f FxHashMap<Box<str>, ShapeField>,
     name: &str,
-) -> Option<&'f Field> {
+) -> Option<&'f ShapeField> {
     let reserved = || {
         RESERVED
             .contains(&name)

@@ -5,7 +5,7 @@ use seaworthy_base::budget::{Budget, OverBudget};
 use super::Bindings;
 use super::expression::Literal;
 use super::shape::Shapes;
-use super::value::{EvalError, Value};
+use super::value::{CelValue, EvalError};
 
 impl From<OverBudget> for EvalError {
     fn from(_: OverBudget) -> Self {
@@ -18,7 +18,7 @@ pub(super) struct Evaluation<'e, 'v> {
     pub(super) shapes: &'v Shapes,
     pub(super) bindings: &'e Bindings<'v>,
     pub(super) budget: &'e Budget,
-    pub(super) locals: Vec<(&'e str, Value<'v>)>,
+    pub(super) locals: Vec<(&'e str, CelValue<'v>)>,
     /// The current nesting depth in a value.
     pub(super) depth: u8,
 }
@@ -42,14 +42,14 @@ impl Evaluation<'_, '_> {
     }
 }
 
-pub(super) fn value_of<'v>(literal: &Literal) -> Value<'v> {
+pub(super) fn value_of<'v>(literal: &Literal) -> CelValue<'v> {
     match literal {
-        Literal::Null => Value::Null,
-        Literal::Bool(value) => Value::Bool(*value),
-        Literal::Int(value) => Value::Int(*value),
-        Literal::Uint(value) => Value::Uint(*value),
-        Literal::Double(value) => Value::Double(*value),
-        Literal::Text(text) => Value::Text(text.clone()),
-        Literal::Bytes(bytes) => Value::Bytes(bytes.clone()),
+        Literal::Null => CelValue::Null,
+        Literal::Bool(value) => CelValue::Bool(*value),
+        Literal::Int(value) => CelValue::Int(*value),
+        Literal::Uint(value) => CelValue::Uint(*value),
+        Literal::Double(value) => CelValue::Double(*value),
+        Literal::Text(text) => CelValue::Text(text.clone()),
+        Literal::Bytes(bytes) => CelValue::Bytes(bytes.clone()),
     }
 }

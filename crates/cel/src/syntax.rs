@@ -7,7 +7,7 @@ use seaworthy_base::value::pattern::Pattern;
 
 use super::declarations::declarations;
 use super::depth::levels;
-use super::expression::{Entry, Expr, Item, Literal, Loop};
+use super::expression::{Expr, ListItem, Literal, Loop, MapEntry};
 
 /// Longer expressions are skipped; in bytes.
 const MAX_LENGTH: usize = 16 * 1024;
@@ -20,7 +20,7 @@ const MAX_TREE_DEPTH: u16 = 96;
 
 /// The reason why parsing failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Failure {
+pub(super) enum ParseFailure {
     /// The API server rejects the expression with this message.
     Refused(String),
     /// The expression exceeds the length or depth limit.
@@ -28,9 +28,9 @@ pub(super) enum Failure {
 }
 
 /// Parses an expression.
-pub(super) fn parse(text: &str) -> Result<Expr, Failure> {
+pub(super) fn parse(text: &str) -> Result<Expr, ParseFailure> {
     if text.len() > MAX_LENGTH || levels(text) > MAX_DEPTH {
-        return Err(Failure::TooLarge);
+        return Err(ParseFailure::TooLarge);
     }
     // Macros are not expanded, so they remain calls.
     let parser = Env::default().parser().max_recursion_depth(MAX_TREE_DEPTH);
@@ -44,15 +44,15 @@ pub(super) fn parse(text: &str) -> Result<Expr, Failure> {
                 .iter()
                 .any(|words| message.starts_with(words));
             if is_sure {
-                Err(Failure::Refused(message))
+                Err(ParseFailure::Refused(message))
             } else {
-                Err(Failure::TooLarge)
+                Err(ParseFailure::TooLarge)
             }
         }
     }
 }
 
-fn expr(parsed: IdedExpr) -> Result<Expr, Failure> {
+fn expr(parsed: IdedExpr) -> Result<Expr, ParseFailure> {
     Ok(match parsed.expr {
         Parsed::Literal(value) => Expr::Literal(literal(&value)),
         Parsed::Ident(name) => Expr::Name(name.into()),
@@ -68,7 +68,7 @@ fn expr(parsed: IdedExpr) -> Result<Expr, Failure> {
             let is_optional = |at| list.optional_indices.contains(&at);
             let items = list.elements.into_iter().enumerate();
             let items = items.map(|(at, value)| {
-                Ok(Item {
+                Ok(ListItem {
                     is_optional: is_optional(at),
                     value: expr(value)?,
                 })
@@ -77,17 +77,17 @@ fn expr(parsed: IdedExpr) -> Result<Expr, Failure> {
         }
         Parsed::Map(map) => {
             let entries = map.entries.into_iter().map(|entry| match entry.expr {
-                EntryExpr::MapEntry(entry) => Ok(Entry {
+                EntryExpr::MapEntry(entry) => Ok(MapEntry {
                     key: expr(entry.key)?,
                     value: expr(entry.value)?,
                     is_optional: entry.optional,
                 }),
-                EntryExpr::StructField(_) => Err(Failure::TooLarge),
+                EntryExpr::StructField(_) => Err(ParseFailure::TooLarge),
             });
             Expr::Map(entries.collect::<Result<_, _>>()?)
         }
         Parsed::Struct(_) => Expr::Struct,
-        Parsed::Unspecified | Parsed::Comprehension(_) => return Err(Failure::TooLarge),
+        Parsed::Unspecified | Parsed::Comprehension(_) => return Err(ParseFailure::TooLarge),
     })
 }
 
@@ -107,7 +107,7 @@ fn call(
     function: String,
     target: Option<IdedExpr>,
     mut arguments: Vec<IdedExpr>,
-) -> Result<Expr, Failure> {
+) -> Result<Expr, ParseFailure> {
     let Some(target) = target else {
         return match (function.as_str(), arguments.len()) {
             ("has", 1) => has(arguments.remove(0)),
@@ -129,7 +129,7 @@ fn call(
     if matches!(function.as_str(), "optMap" | "optFlatMap") && arguments.len() == 2 {
         let body = arguments.pop();
         let (Some(body), Some(name)) = (body, arguments.pop()) else {
-            return Err(Failure::TooLarge);
+            return Err(ParseFailure::TooLarge);
         };
         return Ok(Expr::OptMap {
             operand: Box::new(target),
@@ -141,18 +141,20 @@ fn call(
     plain(function, Some(target), arguments)
 }
 
-fn has(argument: IdedExpr) -> Result<Expr, Failure> {
+fn has(argument: IdedExpr) -> Result<Expr, ParseFailure> {
     match expr(argument)? {
         Expr::Select {
             operand,
             field,
             is_optional: false,
         } => Ok(Expr::Has { operand, field }),
-        _ => Err(Failure::Refused("invalid argument to has() macro".into())),
+        _ => Err(ParseFailure::Refused(
+            "invalid argument to has() macro".into(),
+        )),
     }
 }
 
-fn optional_select(mut arguments: Vec<IdedExpr>) -> Result<Expr, Failure> {
+fn optional_select(mut arguments: Vec<IdedExpr>) -> Result<Expr, ParseFailure> {
     let field = arguments.pop().map(|field| field.expr);
     match (arguments.pop(), field) {
         (Some(operand), Some(Parsed::Literal(LiteralValue::String(field)))) => Ok(Expr::Select {
@@ -160,7 +162,7 @@ fn optional_select(mut arguments: Vec<IdedExpr>) -> Result<Expr, Failure> {
             field: field.inner().into(),
             is_optional: true,
         }),
-        _ => Err(Failure::TooLarge),
+        _ => Err(ParseFailure::TooLarge),
     }
 }
 
@@ -168,7 +170,7 @@ fn plain(
     function: String,
     target: Option<Expr>,
     arguments: Vec<IdedExpr>,
-) -> Result<Expr, Failure> {
+) -> Result<Expr, ParseFailure> {
     let is_member = target.is_some();
     let mut all: Vec<_> = target.into_iter().collect();
     for argument in arguments {
@@ -210,9 +212,9 @@ fn comprehension(
     range: Expr,
     has_two_names: bool,
     arguments: Vec<IdedExpr>,
-) -> Result<Expr, Failure> {
+) -> Result<Expr, ParseFailure> {
     let mut arguments = arguments.into_iter();
-    let mut next = || arguments.next().ok_or(Failure::TooLarge);
+    let mut next = || arguments.next().ok_or(ParseFailure::TooLarge);
     let first = name_of(next()?)?;
     let second = if has_two_names {
         Some(name_of(next()?)?)
@@ -233,9 +235,11 @@ fn comprehension(
     })
 }
 
-fn name_of(argument: IdedExpr) -> Result<Box<str>, Failure> {
+fn name_of(argument: IdedExpr) -> Result<Box<str>, ParseFailure> {
     match argument.expr {
         Parsed::Ident(name) => Ok(name.into()),
-        _ => Err(Failure::Refused("argument must be a simple name".into())),
+        _ => Err(ParseFailure::Refused(
+            "argument must be a simple name".into(),
+        )),
     }
 }

@@ -21,7 +21,7 @@ const DAY: i64 = 86_400;
 
 impl Time {
     /// Returns `None` if the time is out of range.
-    pub(super) fn of_seconds(seconds: i64) -> Option<Self> {
+    pub(super) fn from_seconds(seconds: i64) -> Option<Self> {
         (FIRST..=LAST).contains(&seconds).then_some(Self {
             seconds,
             nanos: 0,
@@ -45,7 +45,7 @@ impl Time {
         let seconds = Date::parse(day)?.since_1970() * DAY + seconds_of_day(clock)?;
         let ahead = offset(zone)?;
         let nanos = format!("{fraction:0<9}").get(..9)?.parse().ok()?;
-        let time = Self::of_seconds(seconds - ahead)?;
+        let time = Self::from_seconds(seconds - ahead)?;
         Some(Self {
             nanos,
             ahead,
@@ -56,7 +56,7 @@ impl Time {
     /// Reads the formats `date` and `date-time` of schemas.
     pub(super) fn parse_day_or_time(text: &str) -> Option<Self> {
         match Date::parse(text) {
-            Some(day) => Self::of_seconds(day.since_1970() * DAY),
+            Some(day) => Self::from_seconds(day.since_1970() * DAY),
             None => Self::parse(&text.to_ascii_uppercase()),
         }
     }
@@ -70,7 +70,7 @@ impl Time {
         let total = self.total() + nanoseconds;
         let seconds = i64::try_from(total.div_euclid(BILLION)).ok()?;
         let nanos = u32::try_from(total.rem_euclid(BILLION)).ok()?;
-        let time = Self::of_seconds(seconds)?;
+        let time = Self::from_seconds(seconds)?;
         Some(Self {
             nanos,
             ahead: self.ahead,
@@ -87,7 +87,7 @@ impl Time {
     pub(super) fn part(self, function: &str) -> Option<i64> {
         let day = self.seconds.div_euclid(DAY);
         let second = self.seconds.rem_euclid(DAY);
-        let (year, month, of_month) = Date::of_day(day);
+        let (year, month, of_month) = Date::civil_from_days(day);
         Some(match function {
             "getFullYear" => year,
             "getMonth" => month - 1,
@@ -109,7 +109,7 @@ impl Time {
     /// Formats as RFC 3339, without trailing zeros.
     pub(super) fn to_text(self) -> String {
         let local = self.seconds + self.ahead;
-        let (year, month, day) = Date::of_day(local.div_euclid(DAY));
+        let (year, month, day) = Date::civil_from_days(local.div_euclid(DAY));
         let second = local.rem_euclid(DAY);
         let fraction = format!(".{:09}", self.nanos);
         let fraction = fraction.trim_end_matches('0').trim_end_matches('.');

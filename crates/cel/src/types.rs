@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 /// The static type of an expression.
 #[derive(Clone, Debug)]
-pub enum Type {
+pub enum CelType {
     /// Any type, determined during evaluation.
     Dyn,
     /// The type of an invalid expression, which prevents follow-up errors.
@@ -29,22 +29,22 @@ pub enum Type {
     /// A duration.
     Duration,
     /// A list.
-    List(Arc<Type>),
+    List(Arc<CelType>),
     /// A map: its keys and its values.
-    Map(Arc<Type>, Arc<Type>),
+    Map(Arc<CelType>, Arc<CelType>),
     /// An object with declared fields.
     Object(ShapeId),
     /// A type of a library, such as `kubernetes.Quantity`.
     Opaque(&'static str),
     /// An optional value.
-    Optional(Arc<Type>),
+    Optional(Arc<CelType>),
     /// A type itself.
-    Type(Arc<Type>),
+    Type(Arc<CelType>),
     /// A type parameter that is not inferred yet.
     Param(u32),
 }
 
-impl Type {
+impl CelType {
     pub(super) fn list(of: Self) -> Self {
         Self::List(Arc::new(of))
     }
@@ -119,7 +119,7 @@ pub(super) fn split(text: &'static str) -> Vec<&'static str> {
 }
 
 /// Uses the notation of the API server.
-impl fmt::Display for Type {
+impl fmt::Display for CelType {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Dyn | Self::Param(_) => f.write_str("dyn"),

@@ -6,14 +6,14 @@ use std::sync::Arc;
 
 use seaworthy_base::value::{Quantity, SemVer};
 
-use super::data::Data;
+use super::data::ManifestValue;
 use super::time::Time;
 use super::types::ShapeId;
 use super::url::Url;
 
 /// A value.
 #[derive(Clone, Debug)]
-pub(super) enum Value<'v> {
+pub(super) enum CelValue<'v> {
     Null,
     Bool(bool),
     Int(i64),
@@ -25,9 +25,9 @@ pub(super) enum Value<'v> {
     /// Keys and values, in insertion order.
     Map(Arc<Vec<(Self, Self)>>),
     /// A mapping of the manifest, converted lazily.
-    Object(Data<'v>, ShapeId),
+    Object(ManifestValue<'v>, ShapeId),
     /// A list of the manifest.
-    Items(Data<'v>, ShapeId),
+    Items(ManifestValue<'v>, ShapeId),
     Timestamp(Time),
     /// In nanoseconds.
     Duration(i64),
@@ -53,7 +53,7 @@ pub(super) enum EvalError {
 }
 
 /// The result of an evaluation.
-pub(super) type Outcome<'v> = Result<Value<'v>, EvalError>;
+pub(super) type EvalResult<'v> = Result<CelValue<'v>, EvalError>;
 
 /// Fails with a message of the API server.
 pub(super) fn error<T>(words: impl Into<String>) -> Result<T, EvalError> {
@@ -65,7 +65,7 @@ pub(super) fn no_such_overload<T>() -> Result<T, EvalError> {
     error("no such overload")
 }
 
-impl<'v> Value<'v> {
+impl<'v> CelValue<'v> {
     pub(super) fn text(text: &str) -> Self {
         Self::Text(text.into())
     }

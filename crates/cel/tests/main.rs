@@ -3,7 +3,7 @@
 use seaworthy_api::{CustomKinds, verdict};
 use seaworthy_base::budget::Budget;
 use seaworthy_cel::{
-    Bindings, CompileError, Expression, Scope, Shape, ShapeKind, Shapes, Truth, Type,
+    Bindings, CelType, CompileError, Expression, Shape, ShapeKind, Shapes, Truth, TypeScope,
 };
 use seaworthy_yaml::{Syntax, Tree};
 
@@ -40,8 +40,8 @@ fn expressions() {
         ..Shape::default()
     });
     let answer = |text: &str| {
-        let variables = [("object", Type::Dyn)];
-        let scope = Scope {
+        let variables = [("object", CelType::Dyn)];
+        let scope = TypeScope {
             shapes: &shapes,
             variables: &variables,
             minor: MINOR,
@@ -55,19 +55,19 @@ fn expressions() {
         };
         let mut bindings = Bindings::new(&shapes);
         bindings.node("object", object, anything);
-        let budget = || Budget::of_steps(100_000);
+        let budget = || Budget::with_steps(100_000);
         let value = |value: &str| Answer::Value(of.to_string(), value.to_owned());
         match (&of, expression.evaluate(&bindings, &budget())) {
             (_, Truth::Error(_)) => Answer::Errs,
             (_, Truth::True) => value("true"),
             (_, Truth::False) => value("false"),
-            (Type::String | Type::Dyn, Truth::Unknown) => {
+            (CelType::String | CelType::Dyn, Truth::Unknown) => {
                 match expression.text(&bindings, &budget()) {
                     Some(text) => value(&format!("{text:?}")),
                     None => Answer::Unknown,
                 }
             }
-            (Type::Bool, Truth::Unknown) => Answer::Unknown,
+            (CelType::Bool, Truth::Unknown) => Answer::Unknown,
             (_, Truth::Unknown) => value("-"),
         }
     };
@@ -185,7 +185,7 @@ fn deep_values_are_not_known() {
     bindings.node("object", object, anything);
     for text in ["object == object", "'%s'.format([object]) == ''"] {
         let expression = Expression::parse(text).unwrap();
-        let verdict = expression.evaluate(&bindings, &Budget::of_steps(100_000));
+        let verdict = expression.evaluate(&bindings, &Budget::with_steps(100_000));
         assert_eq!(verdict, Truth::Unknown, "{text}");
     }
 }
@@ -195,15 +195,15 @@ fn judge(text: &str) {
         return;
     };
     let shapes = Shapes::default();
-    let scope = Scope {
+    let scope = TypeScope {
         shapes: &shapes,
-        variables: &[("a", Type::Dyn)],
+        variables: &[("a", CelType::Dyn)],
         minor: MINOR,
     };
     let _ = expression.type_in(scope);
     let mut bindings = Bindings::new(&shapes);
     bindings.unknown("a");
-    let _ = expression.evaluate(&bindings, &Budget::of_steps(100_000));
+    let _ = expression.evaluate(&bindings, &Budget::with_steps(100_000));
 }
 
 /// Compares with every answer of a kind.

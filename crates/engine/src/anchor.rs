@@ -1,7 +1,7 @@
 //! The characters that a violation marks.
 
 use seaworthy_base::span::Span;
-use seaworthy_model::{Setting, written};
+use seaworthy_model::{Setting, source_span};
 use seaworthy_yaml::{Kind, Node};
 
 /// The part of a node that a violation marks.
@@ -35,7 +35,7 @@ impl<'t> From<Node<'t>> for Anchor<'_, 't> {
 
 impl<'t> From<&Setting<'t>> for Anchor<'_, 't> {
     fn from(setting: &Setting<'t>) -> Self {
-        Self::of_setting(setting)
+        Self::at_setting(setting)
     }
 }
 
@@ -62,7 +62,7 @@ impl<'f, 't> Anchor<'f, 't> {
 
     /// The place where a component's setting is written.
     #[must_use]
-    pub fn of_setting(setting: &Setting<'t>) -> Self {
+    pub fn at_setting(setting: &Setting<'t>) -> Self {
         match setting.span {
             Some(span) => Self::Bytes {
                 node: setting.node,
@@ -135,7 +135,7 @@ impl<'f, 't> Anchor<'f, 't> {
     /// A part of a scalar's decoded `text`, or the whole scalar if that part is not written literally.
     #[must_use]
     pub fn within(value: Node<'t>, text: &str, part: Span) -> Self {
-        match written(value, text, part) {
+        match source_span(value, text, part) {
             Some(span) => Self::Bytes { node: value, span },
             None => Self::Value(value),
         }

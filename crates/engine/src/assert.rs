@@ -6,14 +6,14 @@ use seaworthy_base::budget::Budget;
 use seaworthy_base::finding::Violation;
 use seaworthy_base::value::pattern::Pattern;
 use seaworthy_base::value::placeholder;
-use seaworthy_json_schema::{Failure, FailureKind, Schema};
+use seaworthy_json_schema::{FailureKind, Schema, SchemaFailure};
 use seaworthy_yaml::{Kind, Node};
 use serde_json::Value;
 
 use super::condition::Condition;
 use super::file::DeclaredFix;
 use super::plan::Plan;
-use super::scope::Scope;
+use super::scope::RuleScope;
 use super::{Anchor, Case, RuleError, RuleFile, Subject, When, message};
 
 /// The assertions of a declared rule and of its cases.
@@ -21,7 +21,7 @@ use super::{Anchor, Case, RuleError, RuleFile, Subject, When, message};
 pub(super) struct Assertions {
     pub(super) all: Vec<Assertion>,
     /// The index and scope of each case without an assertion. These cases classify failures of the rule's own.
-    variants: Vec<(usize, Scope)>,
+    variants: Vec<(usize, RuleScope)>,
 }
 
 /// One schema or expression.
@@ -30,7 +30,7 @@ pub(super) struct Assertion {
     /// The index of its case; `None` for the rule's own.
     case: Option<usize>,
     /// The conditions of the case.
-    scope: Option<Scope>,
+    scope: Option<RuleScope>,
     /// The schema, with parameters substituted; `true` for an expression.
     pub(super) schema: Value,
     /// Set when a plan cannot express it.
@@ -50,11 +50,11 @@ impl BeyondPlan {
         &self,
         subject: &Subject<'_, 't>,
         budget: &Budget,
-    ) -> Vec<Failure<'t>> {
+    ) -> Vec<SchemaFailure<'t>> {
         match self {
             Self::Schema(schema) if schema.charge(subject.node, budget).is_err() => Vec::new(),
             Self::Schema(schema) => schema.failures(subject.node),
-            Self::Condition(condition) if condition.fails(subject, budget) => vec![Failure {
+            Self::Condition(condition) if condition.fails(subject, budget) => vec![SchemaFailure {
                 node: subject.node,
                 why: FailureKind::Value,
             }],
@@ -86,7 +86,7 @@ impl Assertions {
                 .as_ref()
                 .map_or(Ok(()), DeclaredFix::validate)
                 .map_err(below)?;
-            let scope = || Scope::of_case(case).map_err(below);
+            let scope = || RuleScope::from_case(case).map_err(below);
             let compile_assertions =
                 compile_assertions(file, &case.assert, &case.cel).map_err(below)?;
             if compile_assertions.is_empty() {
@@ -110,14 +110,14 @@ impl Assertions {
         file: &RuleFile,
         assertion: &Assertion,
         subject: &Subject<'_, 't>,
-        failure: &Failure<'t>,
+        failure: &SchemaFailure<'t>,
         budget: &Budget,
     ) -> Option<Violation> {
-        if !assertion.matches(subject, budget) || is_unknown(failure) {
+        if !assertion.matches(subject, budget) || fails_at_placeholder(failure) {
             return None;
         }
         let variant = || {
-            let fits = |(_, scope): &&(usize, Scope)| scope.matches(subject, budget);
+            let fits = |(_, scope): &&(usize, RuleScope)| scope.matches(subject, budget);
             self.variants.iter().find(fits).map(|(index, _)| *index)
         };
         let case = assertion.case.or_else(variant);
@@ -243,11 +243,11 @@ fn validate_patterns(schema: &Value) -> Result<(), String> {
 }
 
 /// Whether the failing value is substituted before Kubernetes sees it.
-fn is_unknown(failure: &Failure<'_>) -> bool {
+fn fails_at_placeholder(failure: &SchemaFailure<'_>) -> bool {
     let names_unknown =
-        |entry: Node<'_>| placeholder::is_unknown(&entry.key_text().unwrap_or_default());
+        |entry: Node<'_>| placeholder::is_placeholder(&entry.key_text().unwrap_or_default());
     match failure.node.kind() {
-        Kind::Scalar => placeholder::is_unknown(&failure.node.text()),
+        Kind::Scalar => placeholder::is_placeholder(&failure.node.text()),
         // A substitution might add the field.
         Kind::Mapping => {
             matches!(failure.why, FailureKind::Missing(_))
@@ -262,7 +262,7 @@ fn build_violation<'t>(
     file: &RuleFile,
     case: Option<&(String, Case)>,
     subject: &Subject<'_, 't>,
-    failure: &Failure<'t>,
+    failure: &SchemaFailure<'t>,
 ) -> Violation {
     let (name, case) = case.map(|(name, case)| (name, case)).unzip();
     let pick = |own: fn(&Case) -> Option<&String>, rule: Option<&String>| {

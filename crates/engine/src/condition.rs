@@ -2,7 +2,7 @@
 
 use seaworthy_api::{NEWEST, variables};
 use seaworthy_base::budget::{Amount, Budget};
-use seaworthy_cel::{Bindings, CompileError, Expression, Scope, Truth, Type};
+use seaworthy_cel::{Bindings, CelType, CompileError, Expression, Truth, TypeScope};
 use serde_json::Value;
 
 use super::{RuleFile, Subject};
@@ -28,15 +28,15 @@ impl Condition {
         let names: Vec<_> = ["self", "pod", "object"]
             .into_iter()
             .chain(names)
-            .map(|name| (name, Type::Dyn))
+            .map(|name| (name, CelType::Dyn))
             .collect();
-        let scope = Scope {
+        let scope = TypeScope {
             shapes: &variables().shapes,
             variables: &names,
             minor: NEWEST,
         };
         match expression.type_in(scope).map_err(describe_error)? {
-            Type::Bool | Type::Dyn => Ok(Self { expression, params }),
+            CelType::Bool | CelType::Dyn => Ok(Self { expression, params }),
             _ => Err("the expression must be true or false".to_owned()),
         }
     }
@@ -75,7 +75,7 @@ impl Condition {
         for (name, value) in &self.params {
             bindings.json(name, value, as_written);
         }
-        let own = Budget::of_steps(budget.left().steps.min(MAX_STEPS));
+        let own = Budget::with_steps(budget.left().steps.min(MAX_STEPS));
         let truth = self.expression.evaluate(&bindings, &own);
         // An evaluation that was cut short leaves a gap, however much the rule has left.
         let steps = if own.is_exhausted() {

@@ -23,7 +23,7 @@ use seaworthy_yaml::{Document, Node};
 
 use super::diagnostic::Sink;
 use super::place::{Frame, Place, ResolvedPlace, SetPlace};
-use super::{Diagnostic, Params, Subject};
+use super::{Params, Subject, ViolationBuilder};
 
 /// The context of a rule that checks a whole set at once.
 #[derive(Clone, Copy, Debug)]
@@ -80,7 +80,7 @@ pub struct ContainerContext<'s, 't> {
 
 impl<'s, 't> SetContext<'s, 't> {
     /// Reports a violation, usually at `(index of the object, node)`.
-    pub fn report(&self, place: impl SetPlace, message: impl Into<String>) -> Diagnostic<'s> {
+    pub fn report(&self, place: impl SetPlace, message: impl Into<String>) -> ViolationBuilder<'s> {
         self.emit(place.locate_in(&self.set.objects), message.into())
     }
 
@@ -91,11 +91,11 @@ impl<'s, 't> SetContext<'s, 't> {
     }
 
     /// Runs `check` and returns what it reported, so that the caller can add details to each.
-    pub fn reported_by<T>(&self, check: impl FnOnce() -> T) -> Vec<Diagnostic<'s>> {
+    pub fn reported_by<T>(&self, check: impl FnOnce() -> T) -> Vec<ViolationBuilder<'s>> {
         let first = self.sink.len();
         check();
         (first..self.sink.len())
-            .map(|id| Diagnostic::new(self.sink, id, &self.set.objects))
+            .map(|id| ViolationBuilder::new(self.sink, id, &self.set.objects))
             .collect()
     }
 
@@ -145,21 +145,21 @@ impl<'s, 't> SetContext<'s, 't> {
         })
     }
 
-    fn emit(&self, place: ResolvedPlace, message: String) -> Diagnostic<'s> {
+    fn emit(&self, place: ResolvedPlace, message: String) -> ViolationBuilder<'s> {
         let id = self.sink.push(place.violation(message));
-        Diagnostic::new(self.sink, id, &self.set.objects)
+        ViolationBuilder::new(self.sink, id, &self.set.objects)
     }
 }
 
 impl<'s, 't> DocumentContext<'s, 't> {
     /// Reports a violation at a node or an [`Anchor`](super::Anchor) of the target, or at a place in another object.
-    pub fn report(&self, place: impl Place, message: impl Into<String>) -> Diagnostic<'s> {
+    pub fn report(&self, place: impl Place, message: impl Into<String>) -> ViolationBuilder<'s> {
         let place = place.locate(self.frame());
         let container = self.in_container.filter(|_| place.object == self.in_object);
         self.emit(place, message.into()).container(container)
     }
 
-    /// A label for [`Diagnostic::labels`].
+    /// A label for [`ViolationBuilder::labels`].
     #[must_use]
     pub fn label(&self, place: impl Place, message: impl Into<String>) -> Label {
         Label {

@@ -8,9 +8,9 @@ use seaworthy_base::span::Span;
 use seaworthy_yaml::{Node, Tree};
 
 use super::read::{
-    At, RuleError, {self},
+    RuleError, RuleErrorPlace, {self},
 };
-use super::{Check, Embedded, Rule, RuleFile};
+use super::{Check, Rule, RuleDefinition, RuleFile};
 
 /// The group of a rule that is not in a subdirectory.
 const GROUP: &str = "custom";
@@ -95,8 +95,8 @@ impl CustomRule {
 
     /// The rule in the same form as a built-in one.
     #[must_use]
-    pub fn entry(&self) -> Embedded {
-        Embedded {
+    pub fn entry(&self) -> RuleDefinition {
+        RuleDefinition {
             id: self.id.clone(),
             group: self.group.clone(),
             file: self.file.clone(),
@@ -174,8 +174,8 @@ fn syntax_error(path: &str, text: &str) -> Option<Problem> {
 /// Locates an error in the text.
 fn problem(path: &str, text: &str, fault: &RuleError) -> Problem {
     let span = match &fault.at {
-        At::Point(line, column) => word_at(text, *line, *column),
-        At::Pointer(pointer) => span_of(text, pointer),
+        RuleErrorPlace::Point(line, column) => word_at(text, *line, *column),
+        RuleErrorPlace::Pointer(pointer) => span_of(text, pointer),
     };
     Problem {
         help: fault.help.clone(),

@@ -22,13 +22,13 @@ use super::place::{Frame, Place};
 /// }
 /// ```
 #[derive(Clone, Copy, Debug)]
-pub struct Diagnostic<'s> {
+pub struct ViolationBuilder<'s> {
     sink: &'s Sink,
     id: usize,
     objects: &'s [Object<'s>],
 }
 
-impl<'s> Diagnostic<'s> {
+impl<'s> ViolationBuilder<'s> {
     /// Names the case, one of the `cases` in the rule's file. The case has its own severity and help.
     pub fn case(self, case: impl OptionalText) -> Self {
         self.set(case.text(), |it, case| it.case = Some(case.into()))
@@ -184,10 +184,10 @@ impl<T: OptionalText> OptionalText for Option<T> {
 
 /// The violations of one call of a rule's function.
 #[derive(Debug, Default)]
-pub(super) struct Sink(RefCell<Vec<Entry>>);
+pub(super) struct Sink(RefCell<Vec<PendingViolation>>);
 
 #[derive(Debug)]
-struct Entry {
+struct PendingViolation {
     violation: Violation,
     is_cancelled: bool,
 }
@@ -199,7 +199,7 @@ impl Sink {
 
     /// Adds a violation and returns its id.
     pub(super) fn push(&self, violation: Violation) -> usize {
-        self.0.borrow_mut().push(Entry {
+        self.0.borrow_mut().push(PendingViolation {
             violation,
             is_cancelled: false,
         });

@@ -4,20 +4,20 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use seaworthy_base::budget::Budget;
-use seaworthy_json_schema::Failure;
+use seaworthy_json_schema::SchemaFailure;
 use seaworthy_model::{Object, ObjectSet};
 use seaworthy_yaml::KeySet;
 
 use super::assert::{Assertion, Assertions};
 use super::collector::{RuleViolation, ViolationCollector, ViolationFilter};
 use super::diagnostic::Sink;
-use super::plan::{Plan, Run};
-use super::scope::Scope;
+use super::plan::{Plan, PlanRun};
+use super::scope::RuleScope;
 use super::shares::{Shares, VIOLATION_STEPS};
 use super::{Check, CompiledRule, Logic, Rule, SetContext, Subject, Target, for_each_subject};
 
 /// API version and kind.
-type KindName = (Box<str>, Box<str>);
+type VersionAndKind = (Box<str>, Box<str>);
 
 /// The selected rules, prepared for each kind when it first occurs.
 #[derive(Debug)]
@@ -26,7 +26,7 @@ pub struct Engine<'r> {
     wanted: Vec<usize>,
     /// By rule.
     disabled_cases: Vec<Vec<&'r str>>,
-    kinds: Mutex<FxHashMap<KindName, Arc<KindRules<'r>>>>,
+    kinds: Mutex<FxHashMap<VersionAndKind, Arc<KindRules<'r>>>>,
 }
 
 /// The rules for the objects of one kind.
@@ -43,7 +43,7 @@ struct TargetRules<'r> {
     schemas: Vec<RuleAssertion<'r>>,
     /// The assertions that the plan cannot express, and those from the input, each with a plan of its own.
     separate: Vec<(RuleAssertion<'r>, Plan)>,
-    coded: Vec<(usize, &'r Scope, Check)>,
+    coded: Vec<(usize, &'r RuleScope, Check)>,
 }
 
 /// An assertion and its rule.
@@ -51,7 +51,7 @@ struct TargetRules<'r> {
 struct RuleAssertion<'r> {
     /// The index of the rule.
     rule: usize,
-    scope: &'r Scope,
+    scope: &'r RuleScope,
     assertions: &'r Assertions,
     assertion: &'r Assertion,
 }
@@ -99,7 +99,7 @@ impl<'r> Engine<'r> {
             .wanted
             .iter()
             .filter(|&&rule| self.rules[rule].is_from_input);
-        let mut state = (Run::default(), Shares::new(set, from_input.count()));
+        let mut state = (PlanRun::default(), Shares::new(set, from_input.count()));
         let samples = one_of_each_kind(set);
         let mut kinds: FxHashMap<_, Batches<'_, '_, 'r>> = FxHashMap::default();
         for_each_subject(set, |subject| {
@@ -178,7 +178,7 @@ impl<'r> Engine<'r> {
         kind: &mut Batches<'_, 't, 'r>,
         slot: usize,
         samples: &[&Object],
-        (run, shares): &mut (Run<'_, 't>, Shares),
+        (run, shares): &mut (PlanRun<'_, 't>, Shares),
         collector: &mut ViolationCollector<'_>,
     ) {
         let subjects = &mut kind.subjects[slot];
@@ -247,7 +247,7 @@ impl<'r> Engine<'r> {
 fn check_planned<'t>(
     rules: &TargetRules<'_>,
     subjects: &[Subject<'_, 't>],
-    run: &mut Run<'_, 't>,
+    run: &mut PlanRun<'_, 't>,
     collector: &mut ViolationCollector<'_>,
 ) {
     let budget = Budget::unlimited();
@@ -279,7 +279,7 @@ fn check_separate(
                 let failures = match &declared.assertion.beyond_plan {
                     Some(matcher) => matcher.failures(subject, budget),
                     None => {
-                        let mut run = Run::within(budget);
+                        let mut run = PlanRun::within(budget);
                         run.evaluate(plan, subject.node, subject.inherited());
                         run.failures
                             .into_iter()
@@ -298,7 +298,7 @@ fn check_separate(
 fn add_failure<'t>(
     declared: &RuleAssertion<'_>,
     subject: &Subject<'_, 't>,
-    failure: &Failure<'t>,
+    failure: &SchemaFailure<'t>,
     budget: &Budget,
     collector: &mut ViolationCollector<'_>,
 ) {

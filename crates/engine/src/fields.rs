@@ -20,7 +20,7 @@ const TO_PODS: [&str; 6] = [
 
 /// The keys that a rule's assertions and `needs` name, and those that lead to the marks in its examples.
 #[derive(Debug)]
-pub struct Fields<'r> {
+pub struct DecidingFields<'r> {
     rule: &'r Rule,
     /// A field counts if all keys on the way to it are among these.
     keys: FxHashSet<String>,
@@ -28,7 +28,7 @@ pub struct Fields<'r> {
     parents: FxHashSet<String>,
 }
 
-impl<'r> Fields<'r> {
+impl<'r> DecidingFields<'r> {
     /// Reads them from the rule's whole `file`, which has its examples.
     #[must_use]
     pub fn new(rule: &'r Rule, file: &RuleFile) -> Self {
@@ -37,7 +37,7 @@ impl<'r> Fields<'r> {
             keys: TO_PODS
                 .map(String::from)
                 .into_iter()
-                .chain(words(file))
+                .chain(asserted_words(file))
                 .collect(),
             parents: file.needs.iter().cloned().collect(),
         };
@@ -64,7 +64,7 @@ impl<'r> Fields<'r> {
         let object = &set.objects[index];
         let is_unknown = |node: &Node<'_>| {
             node.kind() == Kind::Scalar
-                && (placeholder::is_unknown(&node.text()) || is_generated(*node))
+                && (placeholder::is_placeholder(&node.text()) || is_generated(*node))
         };
         if let Some(node) = object.root.each_of(["apiVersion", "kind"]).find(is_unknown) {
             return Some(node);
@@ -147,7 +147,7 @@ impl<'r> Fields<'r> {
 }
 
 /// The words in the assertions of a rule. For a coded rule without `needs`, they are the keys of the YAML in its help.
-fn words(file: &RuleFile) -> Vec<String> {
+fn asserted_words(file: &RuleFile) -> Vec<String> {
     let cases = file
         .cases
         .0

@@ -3,10 +3,10 @@
 use seaworthy_base::value::pattern::{
     Pattern, {self},
 };
-use seaworthy_model::{Component, Form, Setting};
+use seaworthy_model::{Completeness, Component, Setting};
 
-use super::file::{Flag, FlagValue};
-use super::{Anchor, Diagnostic, RuleError, SetContext, Site};
+use super::file::{FlagRequirement, FlagValue};
+use super::{Anchor, RuleError, SetContext, Site, ViolationBuilder};
 
 impl<'s> SetContext<'s, '_> {
     /// Reports a violation at a setting or an anchor of a component.
@@ -15,7 +15,7 @@ impl<'s> SetContext<'s, '_> {
         component: &Component,
         anchor: impl Into<Anchor<'static, 't>>,
         message: impl Into<String>,
-    ) -> Diagnostic<'s> {
+    ) -> ViolationBuilder<'s> {
         self.report(Site::in_component(component, anchor.into()), message)
             .container(component.container.as_deref())
     }
@@ -27,10 +27,10 @@ impl<'s> SetContext<'s, '_> {
         flag: &str,
         effect: &str,
         is_bad: impl Fn(&Setting) -> bool,
-    ) -> Option<Diagnostic<'s>> {
+    ) -> Option<ViolationBuilder<'s>> {
         let setting = component
             .setting(flag)
-            .filter(|it| !it.is_unknown() && is_bad(it))?;
+            .filter(|it| !it.is_placeholder() && is_bad(it))?;
         let (name, written) = (component.program.name(), &setting.written);
         let message = match &*setting.value {
             "" => format!("`{name}` {effect}: `{written}` is set"),
@@ -47,7 +47,7 @@ impl<'s> SetContext<'s, '_> {
         component: &Component,
         flags: &[&str],
         effect: &str,
-    ) -> Option<Diagnostic<'s>> {
+    ) -> Option<ViolationBuilder<'s>> {
         let flag = *flags.first().filter(|_| component.lacks(flags))?;
         let name = component.program.name();
         let message = format!("`{name}` {effect}: `--{flag}` is not set");
@@ -57,10 +57,11 @@ impl<'s> SetContext<'s, '_> {
 }
 
 /// Checks every component of the set against the requirements.
-pub(super) fn check(context: &SetContext, flags: &[Flag]) {
+pub(super) fn check(context: &SetContext, flags: &[FlagRequirement]) {
     for component in context.components() {
-        let applies =
-            |flag: &&Flag| flag.component == component.program && !is_local(component, flag);
+        let applies = |flag: &&FlagRequirement| {
+            flag.component == component.program && !is_local(component, flag)
+        };
         let own = flags.iter().filter(applies);
         let shown = own
             .clone()
@@ -78,7 +79,7 @@ pub(super) fn check(context: &SetContext, flags: &[Flag]) {
 }
 
 /// Rejects invalid patterns, and rows with both `forbid` and `require`.
-pub(super) fn validate(flags: &[Flag]) -> Result<(), RuleError> {
+pub(super) fn validate(flags: &[FlagRequirement]) -> Result<(), RuleError> {
     for (index, flag) in flags.iter().enumerate() {
         let fault = |message| RuleError::at(format!("/flags/{index}"), message);
         match (&flag.forbid, &flag.require) {
@@ -98,9 +99,9 @@ pub(super) fn validate(flags: &[Flag]) -> Result<(), RuleError> {
 fn check_flag<'s>(
     context: &SetContext<'s, '_>,
     component: &Component,
-    row: &Flag,
-) -> Option<Diagnostic<'s>> {
-    let Flag { flag, effect, .. } = row;
+    row: &FlagRequirement,
+) -> Option<ViolationBuilder<'s>> {
+    let FlagRequirement { flag, effect, .. } = row;
     if let Some(bad) = &row.forbid {
         return context.report_flag(component, flag, effect, |it| matches(bad, it));
     }
@@ -111,7 +112,7 @@ fn check_flag<'s>(
     if let Some(good) = &row.require {
         return context.report_flag(component, flag, effect, |it| !matches(good, it));
     }
-    if component.form != Form::CommandLine {
+    if component.form != Completeness::CommandLine {
         return None;
     }
     if setting.value.trim().is_empty() {
@@ -123,7 +124,7 @@ fn check_flag<'s>(
     let is_text =
         |it: &Setting| matches!(it.value.rsplit_once('.'), Some((_, "txt" | "md" | "log")));
     let violation = context.report_flag(component, flag, "might be misconfigured", is_text);
-    violation.map(Diagnostic::possible)
+    violation.map(ViolationBuilder::possible)
 }
 
 fn matches(value: &FlagValue, setting: &Setting) -> bool {
@@ -136,7 +137,7 @@ fn matches(value: &FlagValue, setting: &Setting) -> bool {
 }
 
 /// Whether the flag that `unless-local` names lists only loopback addresses and sockets.
-fn is_local(component: &Component, flag: &Flag) -> bool {
+fn is_local(component: &Component, flag: &FlagRequirement) -> bool {
     let is_local = |url: &str| {
         let host = url.split_once("://").map_or(url, |(_, host)| host);
         let loopback = ["127.0.0.1", "localhost", "[::1]"];

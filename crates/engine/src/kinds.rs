@@ -5,12 +5,12 @@ use seaworthy_model::Object;
 /// A choice of objects by group and kind.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Kinds {
-    wanted: Vec<Pattern>,
-    unwanted: Vec<Pattern>,
+    wanted: Vec<KindPattern>,
+    unwanted: Vec<KindPattern>,
 }
 
 #[derive(Clone, Debug)]
-struct Pattern {
+struct KindPattern {
     group: String,
     /// `None` for `*`.
     kind: Option<String>,
@@ -22,8 +22,8 @@ impl Kinds {
         let mut kinds = Self::default();
         for text in patterns {
             match text.strip_prefix('!') {
-                Some(text) => kinds.unwanted.push(Pattern::new(text)?),
-                None => kinds.wanted.push(Pattern::new(text)?),
+                Some(text) => kinds.unwanted.push(KindPattern::new(text)?),
+                None => kinds.wanted.push(KindPattern::new(text)?),
             }
         }
         Ok(kinds)
@@ -31,14 +31,14 @@ impl Kinds {
 
     /// Whether the object matches. Without included kinds, every kind that is not excluded does.
     pub(super) fn hold(&self, object: Option<&Object<'_>>) -> bool {
-        let any = |patterns: &[Pattern]| {
+        let any = |patterns: &[KindPattern]| {
             object.is_some_and(|object| patterns.iter().any(|pattern| pattern.matches(object)))
         };
         (self.wanted.is_empty() || any(&self.wanted)) && !any(&self.unwanted)
     }
 }
 
-impl Pattern {
+impl KindPattern {
     fn new(text: &str) -> Result<Self, String> {
         let (group, kind) = text
             .split_once('/')

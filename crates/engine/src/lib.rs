@@ -8,7 +8,7 @@ mod context;
 mod custom;
 mod declared_fix;
 mod diagnostic;
-pub mod engine;
+mod engine;
 pub mod example;
 mod fields;
 mod file;
@@ -35,29 +35,30 @@ pub use context::{
     Check, ContainerContext, DocumentContext, ObjectContext, SetContext, WorkloadContext,
 };
 pub use custom::CustomRule;
-pub use diagnostic::{Diagnostic, OptionalText};
-pub use fields::Fields;
+pub use diagnostic::{OptionalText, ViolationBuilder};
+pub use engine::Engine;
+pub use fields::DecidingFields;
 pub use file::{
-    Case, Cases, Default, DetailedExample, Example, Examples, Predicate, Reads, RuleFile, Target,
-    When, Workloads,
+    Activation, Case, Cases, DetailedExample, Example, Examples, Predicate, Reads, RuleFile,
+    Target, When, Workloads,
 };
 pub use params::Params;
 pub use place::{
     Place, SetPlace, Site, label_at_name, label_in, label_of, origin_in, violation_at,
 };
-pub use read::{At, RuleError, read as read_rule_file};
+pub use read::{RuleError, RuleErrorPlace, read as read_rule_file};
 pub use subject::{Subject, for_each_subject};
 
 use assert::{Assertions, BeyondPlan};
 use kinds::Kinds;
 use needs::Needs;
-use scope::Scope;
+use scope::RuleScope;
 use seaworthy_base::budget::Budget;
 use seaworthy_base::finding::{Severity, Violation};
 
 /// A rule file with its ID and group.
 #[derive(Clone, Debug)]
-pub struct Embedded {
+pub struct RuleDefinition {
     /// The name of the file.
     pub id: String,
     /// The name of the directory.
@@ -86,7 +87,7 @@ pub struct Rule {
 /// The scope and logic of a rule. It is compiled on first use, because most runs contain few kinds.
 #[derive(Debug)]
 struct CompiledRule {
-    scope: Scope,
+    scope: RuleScope,
     logic: Logic,
 }
 
@@ -249,7 +250,7 @@ impl CompiledRule {
             let message = format!("`{id}` is declared and needs `target` and `message`");
             return Err(RuleError::at("", message));
         }
-        let scope = Scope::of_rule(file)?;
+        let scope = RuleScope::from_rule(file)?;
         Ok(Self { scope, logic })
     }
 }

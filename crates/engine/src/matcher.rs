@@ -5,7 +5,7 @@ use seaworthy_json_schema::Schema;
 use seaworthy_yaml::Node;
 use serde_json::Value;
 
-use super::plan::{Plan, Run};
+use super::plan::{Plan, PlanRun};
 
 /// A condition over a node.
 #[derive(Debug)]
@@ -26,7 +26,9 @@ impl SchemaMatcher {
     /// Whether the node satisfies it. It is false if the budget runs out.
     pub(super) fn matches(&self, node: Node<'_>, budget: &Budget) -> bool {
         match self {
-            Self::Plan(plan) => Run::within(budget).matches(plan, node) && !budget.is_exhausted(),
+            Self::Plan(plan) => {
+                PlanRun::within(budget).matches(plan, node) && !budget.is_exhausted()
+            }
             Self::Schema(schema) => schema.charge(node, budget).is_ok() && schema.matches(node),
         }
     }

@@ -3,7 +3,7 @@
 use seaworthy_base::finding::{Confidence, Label, Violation};
 use seaworthy_base::span::{Location, SourceId};
 use seaworthy_model::graph::End;
-use seaworthy_model::{Component, Object, ObjectSet, Origin};
+use seaworthy_model::{Component, NodeOrigin, Object, ObjectSet};
 use seaworthy_yaml::Node;
 
 use super::Anchor;
@@ -80,7 +80,7 @@ pub fn label_at_name(set: &ObjectSet, index: usize, message: impl Into<String>) 
 
 /// Returns the location of an anchor in an object. The values of a Helm release can come from another file.
 #[must_use]
-pub fn origin_in(object: &Object, anchor: Anchor) -> Origin {
+pub fn origin_in(object: &Object, anchor: Anchor) -> NodeOrigin {
     object.origin(anchor.node(), anchor.span())
 }
 

@@ -3,7 +3,7 @@
 use seaworthy_base::budget::MAX_COMPARED;
 use seaworthy_base::value::ImageReference;
 use seaworthy_model::{
-    Container, Object, Role, VolumeTrait, WorkloadRole, access, role_of_image, source_of,
+    Container, ContainerKind, Object, VolumeTrait, WorkloadRole, access, role_of_image, source_of,
 };
 use seaworthy_yaml::Node;
 
@@ -85,7 +85,7 @@ fn is_network_tool(subject: &Subject<'_, '_>) -> bool {
     }
     let containers = subject.workload.map(|workload| workload.pod.containers());
     let containers = containers.into_iter().flatten();
-    let mut regular = containers.filter(|container| container.role == Role::Regular);
+    let mut regular = containers.filter(|container| container.kind == ContainerKind::Regular);
     regular.next().is_some_and(|first| is_one(&first)) && regular.all(|other| is_one(&other))
 }
 
@@ -142,7 +142,7 @@ fn is_known_helper(subject: &Subject<'_, '_>) -> bool {
     let Some(container) = subject.container else {
         return false;
     };
-    if container.role == Role::Sidecar {
+    if container.kind == ContainerKind::Sidecar {
         return true;
     }
     let Some(image) = container.node.text_at("image") else {
@@ -171,7 +171,7 @@ fn is_known_helper(subject: &Subject<'_, '_>) -> bool {
         return false;
     };
     let others = subject.workload.map_or(0, |workload| {
-        let regular = |container: &Container<'_>| container.role == Role::Regular;
+        let regular = |container: &Container<'_>| container.kind == ContainerKind::Regular;
         workload.pod.containers().filter(regular).count()
     });
     name == "pause" || others > 1

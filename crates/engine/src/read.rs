@@ -13,12 +13,12 @@ pub struct RuleError {
     /// How to fix it.
     pub help: Option<String>,
     /// The location in the rule's file.
-    pub at: At,
+    pub at: RuleErrorPlace,
 }
 
 /// A place in the file of a rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum At {
+pub enum RuleErrorPlace {
     /// The value at a JSON pointer (RFC 6901).
     Pointer(String),
     /// A line, and a character of it; both from 1.
@@ -31,7 +31,7 @@ impl RuleError {
         Self {
             message: message.into(),
             help: None,
-            at: At::Pointer(pointer.into()),
+            at: RuleErrorPlace::Pointer(pointer.into()),
         }
     }
 
@@ -45,11 +45,11 @@ impl RuleError {
     /// Prefixes the error's pointer.
     pub(super) fn below(self, pointer: &str) -> Self {
         match self.at {
-            At::Pointer(own) => Self {
-                at: At::Pointer(format!("{pointer}{own}")),
+            RuleErrorPlace::Pointer(own) => Self {
+                at: RuleErrorPlace::Pointer(format!("{pointer}{own}")),
                 ..self
             },
-            At::Point(..) => self,
+            RuleErrorPlace::Point(..) => self,
         }
     }
 }
@@ -66,9 +66,9 @@ fn fault(error: &serde_yaml::Error) -> RuleError {
             let words = words
                 .rsplit_once(" at line ")
                 .map_or(&*words, |split| split.0);
-            (words, At::Point(place.line(), place.column()))
+            (words, RuleErrorPlace::Point(place.line(), place.column()))
         }
-        None => (&*words, At::Pointer(String::new())),
+        None => (&*words, RuleErrorPlace::Pointer(String::new())),
     };
     let (message, help) = rewrite_error(words);
     RuleError { message, help, at }
@@ -88,7 +88,7 @@ fn rewrite_error(words: &str) -> (String, Option<String>) {
         Some((*prefix, path.trim_end_matches(": "), word, rest))
     });
     let Some((prefix, path, word, rest)) = found else {
-        return (of_type(words), None);
+        return (reword_type_error(words), None);
     };
     let of = if path.is_empty() {
         "a rule".to_owned()
@@ -115,7 +115,7 @@ fn rewrite_error(words: &str) -> (String, Option<String>) {
 }
 
 /// Rewrites a type error of `serde`.
-fn of_type(words: &str) -> String {
+fn reword_type_error(words: &str) -> String {
     if words.contains("untagged enum Example") {
         return "an example must be a string, or a mapping with `text`".to_owned();
     }

@@ -2,7 +2,7 @@
 
 use seaworthy_base::budget::Budget;
 use seaworthy_base::value::version::Bounds;
-use seaworthy_model::{Cluster, Object, Role};
+use seaworthy_model::{Cluster, ContainerKind, Object};
 
 use super::kinds::Kinds;
 use super::matcher::SchemaMatcher;
@@ -10,9 +10,9 @@ use super::{Case, Predicate, RuleError, RuleFile, Subject, When, Workloads, pred
 
 /// The conditions under which a target is checked.
 #[derive(Debug)]
-pub(super) struct Scope {
+pub(super) struct RuleScope {
     kinds: Kinds,
-    only: Vec<Role>,
+    only: Vec<ContainerKind>,
     workloads: Option<Workloads>,
     unless: Vec<Predicate>,
     facts: Vec<Predicate>,
@@ -22,8 +22,8 @@ pub(super) struct Scope {
     object: Option<SchemaMatcher>,
 }
 
-impl Scope {
-    pub(super) fn of_rule(file: &RuleFile) -> Result<Self, RuleError> {
+impl RuleScope {
+    pub(super) fn from_rule(file: &RuleFile) -> Result<Self, RuleError> {
         let scope = Self::new(
             &file.kinds,
             &file.only,
@@ -31,10 +31,10 @@ impl Scope {
             file.when.as_ref(),
             &file.unless,
         )?;
-        scope.of_versions(file.kubernetes.as_deref())
+        scope.from_versions(file.kubernetes.as_deref())
     }
 
-    pub(super) fn of_case(case: &Case) -> Result<Self, RuleError> {
+    pub(super) fn from_case(case: &Case) -> Result<Self, RuleError> {
         let scope = Self::new(
             &case.kinds,
             &case.only,
@@ -42,12 +42,12 @@ impl Scope {
             case.when.as_ref(),
             &case.unless,
         )?;
-        scope.of_versions(case.kubernetes.as_deref())
+        scope.from_versions(case.kubernetes.as_deref())
     }
 
     fn new(
         kinds: &[String],
-        only: &[Role],
+        only: &[ContainerKind],
         workloads: Option<Workloads>,
         when: Option<&When>,
         unless: &[Predicate],
@@ -69,7 +69,7 @@ impl Scope {
         })
     }
 
-    fn of_versions(self, bounds: Option<&str>) -> Result<Self, RuleError> {
+    fn from_versions(self, bounds: Option<&str>) -> Result<Self, RuleError> {
         let kubernetes = bounds.map(str::parse).transpose();
         let kubernetes = kubernetes.map_err(|why| RuleError::at("/kubernetes", why))?;
         Ok(Self { kubernetes, ..self })
@@ -122,7 +122,7 @@ impl Scope {
         self.only.is_empty()
             || subject
                 .container
-                .is_some_and(|container| self.only.contains(&container.role))
+                .is_some_and(|container| self.only.contains(&container.kind))
     }
 
     fn matches_schemas(&self, subject: &Subject<'_, '_>, budget: &Budget) -> bool {

@@ -63,7 +63,7 @@ impl Shares {
             return;
         }
         let own = text.share.saturating_sub(*spent);
-        let budget = Budget::of_steps(own + text.reserve);
+        let budget = Budget::with_steps(own + text.reserve);
         check(&budget);
         text.reserve = text.reserve.min(budget.left().steps);
         *spent = spent.saturating_add(budget.charged().steps);

@@ -218,7 +218,10 @@ impl<'s, 't> Subject<'s, 't> {
         };
         Violation {
             container: container.map(Cow::into_owned),
-            ..self.written(mark).locate(frame).violation(message.into())
+            ..self
+                .source_anchor(mark)
+                .locate(frame)
+                .violation(message.into())
         }
     }
 
@@ -228,7 +231,7 @@ impl<'s, 't> Subject<'s, 't> {
     }
 
     /// Maps an anchor in a component's view to the place where it is written.
-    fn written<'f>(&self, mark: Anchor<'f, 't>) -> Anchor<'f, 't> {
+    fn source_anchor<'f>(&self, mark: Anchor<'f, 't>) -> Anchor<'f, 't> {
         let Some(component) = self.component else {
             return mark;
         };
@@ -238,7 +241,7 @@ impl<'s, 't> Subject<'s, 't> {
                 field,
             },
             _ => match self.setting(mark.node()) {
-                Some(setting) => Anchor::of_setting(setting),
+                Some(setting) => Anchor::at_setting(setting),
                 None => Anchor::Value(component.place),
             },
         }

@@ -5,7 +5,7 @@ use proptest::test_runner::{Config, TestRunner};
 use seaworthy_base::finding::{Applicability, Operation};
 use seaworthy_base::span::SourceId;
 use seaworthy_engine::fix::{
-    Budget, FixBuilder, {self},
+    FixBudget, FixBuilder, {self},
 };
 use seaworthy_testing::Random;
 use seaworthy_yaml::{Syntax, Tree};
@@ -124,7 +124,7 @@ fn changed(text: &str, document: usize, pointer: &str, operation: Operation) -> 
             document,
             document.root()?.span(),
             &changes,
-            &mut Budget::for_text(0),
+            &mut FixBudget::for_text(0),
         )?,
     )
 }

@@ -16,7 +16,7 @@ const BLOCK: usize = 512;
 pub(super) struct Archive<'b>(MultiGzDecoder<&'b [u8]>);
 
 /// Why an archive is not read.
-pub(super) enum Refusal {
+pub(super) enum ArchiveError {
     /// Helm refuses it.
     Invalid(String),
     /// Helm might accept it.
@@ -25,7 +25,7 @@ pub(super) enum Refusal {
     TooLarge,
 }
 
-impl From<io::Error> for Refusal {
+impl From<io::Error> for ArchiveError {
     fn from(error: io::Error) -> Self {
         Self::Invalid(error.to_string())
     }
@@ -52,7 +52,7 @@ impl<'b> Archive<'b> {
     pub(super) fn next_file(
         &mut self,
         admit: &mut dyn FnMut(&str, usize) -> bool,
-    ) -> Result<Option<(String, Vec<u8>)>, Refusal> {
+    ) -> Result<Option<(String, Vec<u8>)>, ArchiveError> {
         let mut extensions = Extensions::default();
         while let Some(header) = self.header()? {
             let (kind, mut name, mut size) =
@@ -76,7 +76,7 @@ impl<'b> Archive<'b> {
                 size = 0;
             }
             if !admit(&name, size) {
-                return Err(Refusal::TooLarge);
+                return Err(ArchiveError::TooLarge);
             }
             let mut data = vec![0; size.next_multiple_of(BLOCK)];
             self.0.read_exact(&mut data)?;
@@ -97,7 +97,7 @@ impl<'b> Archive<'b> {
         Ok(None)
     }
 
-    fn header(&mut self) -> Result<Option<Header>, Refusal> {
+    fn header(&mut self) -> Result<Option<Header>, ArchiveError> {
         let Some(mut block) = self.block()? else {
             // The archive ends with two such blocks.
             return self.block()?.map_or(Ok(None), |_| Err(invalid_header()));
@@ -123,16 +123,16 @@ impl<'b> Archive<'b> {
     }
 }
 
-const SPARSE: Refusal = Refusal::Unsupported("has a sparse file");
+const SPARSE: ArchiveError = ArchiveError::Unsupported("has a sparse file");
 
 impl Header {
-    fn name(&self) -> Result<Vec<u8>, Refusal> {
+    fn name(&self) -> Result<Vec<u8>, ArchiveError> {
         let prefix_end = match &self.0[257..265] {
             [b'u', b's', b't', b'a', b'r', 0, ..] if self.0.ends_with(b"tar\0") => 476,
             [b'u', b's', b't', b'a', b'r', 0, ..] => 500,
             // GNU tar has two times here. If they are invalid, Go guesses that they are a prefix.
             b"ustar  \0" if self.number(345, 12).and(self.number(357, 12)).is_err() => {
-                return Err(Refusal::Unsupported("has an ambiguous header"));
+                return Err(ArchiveError::Unsupported("has an ambiguous header"));
             }
             _ => 345,
         };
@@ -144,7 +144,7 @@ impl Header {
     }
 
     /// A field in octal digits, or in base 256 after the byte `0x80`.
-    fn number(&self, start: usize, length: usize) -> Result<usize, Refusal> {
+    fn number(&self, start: usize, length: usize) -> Result<usize, ArchiveError> {
         let number = match &self.0[start..start + length] {
             [0x80, bytes @ ..] => bytes.iter().try_fold(0_usize, |sum, &byte| {
                 Some(sum.checked_mul(256)? + usize::from(byte))
@@ -163,7 +163,7 @@ impl Header {
 
 impl Extensions {
     /// Reads records such as `12 path=a/b\n`. They replace those of an earlier header, and the last one with a key applies.
-    fn read_pax(&mut self, mut records: &[u8]) -> Result<(), Refusal> {
+    fn read_pax(&mut self, mut records: &[u8]) -> Result<(), ArchiveError> {
         let decimal = |digits| str::from_utf8(digits).ok()?.parse::<usize>().ok();
         (self.pax_path, self.pax_size) = (Vec::new(), None);
         while !records.is_empty() {
@@ -187,13 +187,13 @@ impl Extensions {
 }
 
 /// Removes the first directory. If a name has a backslash, only backslashes end that directory.
-fn path_in_chart(name: &str) -> Result<String, Refusal> {
+fn path_in_chart(name: &str) -> Result<String, ArchiveError> {
     let separator = if name.contains('\\') { '\\' } else { '/' };
     let inside = name.split_once(separator).map_or("", |(_, inside)| inside);
     let path = clean_path(&inside.replace('\\', "/"));
     if path == "." || path.starts_with("..") || path.starts_with('/') {
         let problem = "it has a file outside its directory";
-        return Err(Refusal::Invalid(problem.to_owned()));
+        return Err(ArchiveError::Invalid(problem.to_owned()));
     }
     Ok(path)
 }
@@ -202,6 +202,6 @@ fn until_nul(bytes: &[u8]) -> &[u8] {
     &bytes[..memchr::memchr(0, bytes).unwrap_or(bytes.len())]
 }
 
-fn invalid_header() -> Refusal {
-    Refusal::Invalid("invalid tar header".to_owned())
+fn invalid_header() -> ArchiveError {
+    ArchiveError::Invalid("invalid tar header".to_owned())
 }

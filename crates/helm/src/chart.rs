@@ -10,9 +10,9 @@ use seaworthy_base::value::{Constraint, SemVer, Version};
 use seaworthy_json_schema::ValuesSchema;
 use seaworthy_yaml::Syntax;
 
-use super::files::{Contents, File, Reader, join, parsed_size};
+use super::files::{ChartFile, ChartReader, Contents, join, parsed_size};
 use super::glob::clean_path;
-use super::template::{Content, Written};
+use super::template::{WrittenContent, WrittenValue};
 use super::{Error, ErrorKind, FileSpan, RemoteChart, ValuesLayer};
 
 /// Upper limit for subcharts of subcharts. Dependencies with `file://` can form a cycle.
@@ -22,11 +22,11 @@ const MAX_DEPENDENCIES: usize = 500;
 /// A chart with its subcharts, ready to be rendered any number of times.
 #[derive(Debug)]
 pub struct Chart {
-    pub(super) files: Vec<File>,
+    pub(super) files: Vec<ChartFile>,
     pub(super) root: Package,
     /// Whether a missing dependency is a gap instead of an error.
     pub(super) allows_gaps: bool,
-    pub(super) reads: OnceLock<super::usage::Reads>,
+    pub(super) reads: OnceLock<super::usage::ValueReads>,
 }
 
 /// A dependency that was not found.
@@ -77,7 +77,7 @@ impl Chart {
         if let Ok(archive) = files.read(path) {
             return vec![archive];
         }
-        let contents = Reader::new(files, &Budget::unlimited()).read(path);
+        let contents = ChartReader::new(files, &Budget::unlimited()).read(path);
         contents
             .into_iter()
             .flatten()
@@ -114,7 +114,7 @@ impl Chart {
     #[must_use]
     pub fn vendored(&self) -> Vec<(String, FileSpan)> {
         let vendored = self.root.dependencies.iter().filter_map(
-            |Dependency {
+            |ChartDependency {
                  remote,
                  entry,
                  file,
@@ -180,7 +180,7 @@ impl Chart {
         budget: &Budget,
     ) -> Result<Self, Error> {
         let mut loader = Loader {
-            reader: Reader::new(files, budget),
+            reader: ChartReader::new(files, budget),
             files: Vec::new(),
             is_lenient: allows_gaps,
         };
@@ -201,7 +201,7 @@ pub(super) struct Package {
     pub path: String,
     pub name: String,
     pub version: String,
-    pub metadata: Written,
+    pub metadata: WrittenValue,
     pub metadata_file: usize,
     pub values: Option<ValuesLayer>,
     pub schema_file: Option<usize>,
@@ -209,21 +209,21 @@ pub(super) struct Package {
     pub templates: BTreeMap<String, usize>,
     /// The contents of `.Files`.
     pub other_files: BTreeMap<String, usize>,
-    pub dependencies: Vec<Dependency>,
+    pub dependencies: Vec<ChartDependency>,
     pub children: Vec<Package>,
 }
 
 /// An entry of `dependencies`.
 #[derive(Debug)]
-pub(super) struct Dependency {
+pub(super) struct ChartDependency {
     pub remote: RemoteChart,
     /// The alias, or else the name.
     pub key: String,
-    pub entry: Written,
+    pub entry: WrittenValue,
     pub file: usize,
 }
 
-impl Dependency {
+impl ChartDependency {
     pub(super) fn accepts(&self, package: &Package) -> bool {
         self.remote.name == package.name
             && Constraint::parse(&self.entry.text_at("version"))
@@ -237,13 +237,13 @@ impl Package {
         self.metadata.text_at("type") == "library"
     }
 
-    pub(super) fn lacks(&self, dependency: &Dependency) -> bool {
+    pub(super) fn lacks(&self, dependency: &ChartDependency) -> bool {
         self.children
             .iter()
             .all(|child| child.name != dependency.remote.name)
     }
 
-    pub(super) fn missing(&self) -> impl Iterator<Item = &Dependency> {
+    pub(super) fn missing(&self) -> impl Iterator<Item = &ChartDependency> {
         self.dependencies
             .iter()
             .filter(|dependency| self.lacks(dependency))
@@ -251,8 +251,8 @@ impl Package {
 }
 
 struct Loader<'f> {
-    reader: Reader<'f>,
-    files: Vec<File>,
+    reader: ChartReader<'f>,
+    files: Vec<ChartFile>,
     is_lenient: bool,
 }
 
@@ -283,7 +283,7 @@ impl Loader<'_> {
                 continue;
             }
             self.reader.budget.keep(parsed_size(&name, &bytes))?;
-            self.files.push(File::new(&join(path, &name), &bytes));
+            self.files.push(ChartFile::new(&join(path, &name), &bytes));
             let list = if name.starts_with("templates/") {
                 &mut package.templates
             } else {
@@ -353,9 +353,9 @@ impl Loader<'_> {
         .then_some(path)
     }
 
-    fn yaml(&self, index: usize) -> Result<Written, Error> {
+    fn yaml(&self, index: usize) -> Result<WrittenValue, Error> {
         let file = &self.files[index];
-        let written = Written::parse(&file.text, Syntax::Yaml).map_err(|error| {
+        let written = WrittenValue::parse(&file.text, Syntax::Yaml).map_err(|error| {
             invalid(
                 file.at(error.span),
                 format!("cannot load Chart.yaml: {}", error.message),
@@ -436,7 +436,7 @@ impl Loader<'_> {
             {
                 remote.version = version;
             }
-            package.dependencies.push(Dependency {
+            package.dependencies.push(ChartDependency {
                 remote,
                 key,
                 entry: entry.clone(),
@@ -453,14 +453,14 @@ fn invalid(place: FileSpan, message: String) -> Error {
     Error::new(ErrorKind::Chart, message, Some(place))
 }
 
-fn validate(metadata: &Written, accepts_any_version: bool) -> Result<(), (Span, String)> {
+fn validate(metadata: &WrittenValue, accepts_any_version: bool) -> Result<(), (Span, String)> {
     for entry in metadata.entries() {
         let wanted = match (&*entry.key, &entry.value.content) {
-            (_, Content::Null)
-            | ("annotations", Content::Map(_))
-            | ("deprecated", Content::Bool(_)) => continue,
+            (_, WrittenContent::Null)
+            | ("annotations", WrittenContent::Map(_))
+            | ("deprecated", WrittenContent::Bool(_)) => continue,
             ("keywords" | "sources" | "maintainers" | "dependencies", content)
-                if !matches!(content, Content::List(_)) =>
+                if !matches!(content, WrittenContent::List(_)) =>
             {
                 "a list"
             }
@@ -468,7 +468,7 @@ fn validate(metadata: &Written, accepts_any_version: bool) -> Result<(), (Span, 
             ("deprecated", _) => "a boolean",
             (
                 "description" | "home" | "icon" | "appVersion" | "kubeVersion" | "tags",
-                Content::List(_) | Content::Map(_),
+                WrittenContent::List(_) | WrittenContent::Map(_),
             ) => "a string",
             _ => continue,
         };

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use seaworthy_base::span::Span;
 
 use super::error::OVER_LIMIT;
-use super::template::{Heap, Role, Source, Text};
+use super::template::{Heap, SourceRole, TextSource, TracedText};
 use super::{Chart, Error, ErrorKind, FileSpan, Release};
 
 /// The inputs of one rendering.
@@ -31,12 +31,12 @@ impl<'a> Context<'a> {
         index as u32
     }
 
-    pub(super) fn locate(&self, source: Source) -> Option<FileSpan> {
+    pub(super) fn locate(&self, source: TextSource) -> Option<FileSpan> {
         let path = self
             .paths
             .borrow()
             .get(source.file as usize)
-            .filter(|_| source.role != Role::None)?
+            .filter(|_| source.role != SourceRole::None)?
             .clone();
         Some(FileSpan {
             path,
@@ -44,19 +44,19 @@ impl<'a> Context<'a> {
         })
     }
 
-    pub(super) fn text(&self, file: usize) -> Text<'a> {
+    pub(super) fn text(&self, file: usize) -> TracedText<'a> {
         let text = &self.chart.files[file].text;
-        Text::new(
+        TracedText::new(
             text,
-            Source {
+            TextSource {
                 span: Span::new(0, text.len()),
-                ..Source::file(file as u32, Role::Template)
+                ..TextSource::file(file as u32, SourceRole::Template)
             },
         )
     }
 
     /// The text without a byte order mark.
-    pub(super) fn content(&self, file: usize) -> Text<'a> {
+    pub(super) fn content(&self, file: usize) -> TracedText<'a> {
         let mut text = self.text(file);
         text.text = text.text.trim_start_matches('\u{feff}');
         text.source.span.start = text.source.span.end - text.text.len() as u32;

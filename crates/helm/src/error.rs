@@ -3,7 +3,7 @@
 use seaworthy_base::budget::OverBudget;
 
 use super::FileSpan;
-use super::template::{Data, Failure, Role, Source, SyntaxError, Value};
+use super::template::{ExecError, GoData, GoValue, SourceRole, SyntaxError, TextSource};
 
 pub(super) const OVER_LIMIT: &str = "rendering exceeds the limits for time and memory";
 
@@ -93,7 +93,7 @@ impl Error {
         }
     }
 
-    pub(super) fn of_missing(names: &[&str], is_v3: bool) -> Self {
+    pub(super) fn from_missing(names: &[&str], is_v3: bool) -> Self {
         let message = format!(
             "found in Chart.yaml, but missing in charts/ directory: {}",
             names.join(", ")
@@ -106,19 +106,19 @@ impl Error {
         Self::new(ErrorKind::MissingDependency, message, None).with_helm_wording(helm_text)
     }
 
-    pub(super) fn of_schema(
+    pub(super) fn from_schema(
         chart: &str,
         path: &[String],
         problem: &str,
-        value: Value<'_>,
+        value: GoValue<'_>,
         place: Option<FileSpan>,
     ) -> Self {
         let found = match value.data {
-            Data::Nil => "null",
-            Data::Bool(_) => "boolean",
-            Data::Str(_) => "string",
-            Data::List(_) => "array",
-            Data::Map(_) => "object",
+            GoData::Nil => "null",
+            GoData::Bool(_) => "boolean",
+            GoData::Str(_) => "string",
+            GoData::List(_) => "array",
+            GoData::Map(_) => "object",
             _ => "number",
         };
         let (at, words) = match (problem, path, problem.strip_prefix("is not of type ")) {
@@ -143,7 +143,11 @@ impl Error {
         ))
     }
 
-    pub(super) fn of_syntax(error: &SyntaxError, name: &str, file: &super::files::File) -> Self {
+    pub(super) fn from_syntax(
+        error: &SyntaxError,
+        name: &str,
+        file: &super::files::ChartFile,
+    ) -> Self {
         let line = file.text[..error.span.start as usize].matches('\n').count() + 1;
         let span = error.opened.unwrap_or(error.span);
         let message = match error.message.as_str() {
@@ -163,9 +167,9 @@ impl Error {
             .with_helm_wording(format!("parse error at ({name}:{line}): {}", error.message))
     }
 
-    pub(super) fn of_failure(
-        failure: &Failure,
-        locate: impl Fn(Source) -> Option<FileSpan>,
+    pub(super) fn from_failure(
+        failure: &ExecError,
+        locate: impl Fn(TextSource) -> Option<FileSpan>,
     ) -> Self {
         let mut steps = failure
             .trace
@@ -188,7 +192,7 @@ impl Error {
             places.next(),
         )
         .with_helm_wording(prefix + &failure.message);
-        let value = locate(failure.value).filter(|_| failure.value.role == Role::Value);
+        let value = locate(failure.value).filter(|_| failure.value.role == SourceRole::Value);
         error
             .related
             .extend(value.map(|place| (place, "value set here".to_owned())));
@@ -201,7 +205,7 @@ impl Error {
 }
 
 /// Plain words for the most common of Go's messages.
-fn plain(failure: &Failure) -> Option<String> {
+fn plain(failure: &ExecError) -> Option<String> {
     let message = Some(&failure.message).filter(|_| failure.kind == ErrorKind::Execution)?;
     if let Some(field) = message.strip_prefix("nil pointer evaluating interface {}.") {
         let expression = failure

@@ -8,8 +8,8 @@ use seaworthy_base::files::ProjectFiles;
 use seaworthy_base::span::Span;
 use seaworthy_base::value::path::base_name;
 
-use super::archive::{Archive, Refusal};
-use super::glob::Glob;
+use super::archive::{Archive, ArchiveError};
+use super::glob::FileGlob;
 use super::template::{
     SyntaxError, Template, {self},
 };
@@ -32,13 +32,13 @@ const LFS_POINTER: &[u8] = b"version https://git-lfs.";
 
 /// A file of a loaded chart.
 #[derive(Debug)]
-pub(super) struct File {
+pub(super) struct ChartFile {
     pub path: Arc<str>,
     pub text: String,
     template: OnceLock<Result<Arc<Template>, SyntaxError>>,
 }
 
-impl File {
+impl ChartFile {
     pub(super) fn new(path: &str, bytes: &[u8]) -> Self {
         let text = template::from_bytes(bytes);
         Self {
@@ -65,7 +65,7 @@ impl File {
 pub(super) type Contents = Vec<(String, Arc<[u8]>)>;
 
 /// Reads a chart and its dependencies within one limit.
-pub(super) struct Reader<'f> {
+pub(super) struct ChartReader<'f> {
     pub project: &'f dyn ProjectFiles,
     pub budget: &'f Budget,
     used_bytes: usize,
@@ -81,7 +81,7 @@ pub(super) fn join(directory: &str, name: &str) -> String {
     }
 }
 
-impl<'f> Reader<'f> {
+impl<'f> ChartReader<'f> {
     pub(super) fn new(project: &'f dyn ProjectFiles, budget: &'f Budget) -> Self {
         Self {
             project,
@@ -97,7 +97,7 @@ impl<'f> Reader<'f> {
             return self.unpack(path, &bytes);
         }
         let rules = join(path, ".helmignore");
-        let rules = ignore_rules(&File::new(
+        let rules = ignore_rules(&ChartFile::new(
             &rules,
             &self.project.read(&rules).unwrap_or_default(),
         ))?;
@@ -132,9 +132,9 @@ impl<'f> Reader<'f> {
             admitted?;
             let (name, bytes): (_, Arc<[u8]>) = match file {
                 Ok(Some((name, bytes))) => (name, bytes.into()),
-                Ok(None) | Err(Refusal::TooLarge) => return Ok(contents),
-                Err(Refusal::Unsupported(problem)) => return Err(unsupported(problem)),
-                Err(Refusal::Invalid(problem)) => {
+                Ok(None) | Err(ArchiveError::TooLarge) => return Ok(contents),
+                Err(ArchiveError::Unsupported(problem)) => return Err(unsupported(problem)),
+                Err(ArchiveError::Invalid(problem)) => {
                     let message = format!("`{path}` is not a chart archive: {problem}");
                     return Err(Error::new(ErrorKind::Chart, message, None));
                 }
@@ -231,7 +231,7 @@ fn is_replaced_by_later(name: &str) -> bool {
 
 /// A line of `.helmignore`.
 struct IgnoreRule {
-    glob: Glob,
+    glob: FileGlob,
     is_negated: bool,
     is_for_directories: bool,
     is_for_whole_path: bool,
@@ -248,14 +248,15 @@ impl IgnoreRule {
     }
 }
 
-fn ignore_rules(file: &File) -> Result<Vec<IgnoreRule>, Error> {
+fn ignore_rules(file: &ChartFile) -> Result<Vec<IgnoreRule>, Error> {
     let lines = file
         .text
         .lines()
         .map(str::trim)
         .filter(|line| !line.is_empty() && !line.starts_with('#'));
     let rules = lines.take(1000).map(|line| {
-        let range = template::Text::new(&file.text, template::Source::default()).range_of(line);
+        let range =
+            template::TracedText::new(&file.text, template::TextSource::default()).range_of(line);
         let fail = |message| {
             Error::new(
                 ErrorKind::Chart,
@@ -268,7 +269,7 @@ fn ignore_rules(file: &File) -> Result<Vec<IgnoreRule>, Error> {
         }
         let pattern = line.trim_start_matches('!').trim_end_matches('/');
         Ok(IgnoreRule {
-            glob: Glob::parse(pattern.trim_start_matches('/'), false)
+            glob: FileGlob::parse(pattern.trim_start_matches('/'), false)
                 .ok_or_else(|| fail("syntax error in pattern"))?,
             is_negated: line.starts_with('!'),
             is_for_directories: line.ends_with('/'),

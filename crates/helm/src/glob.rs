@@ -8,9 +8,9 @@ use std::str::Chars;
 /// Upper limit for the length of a pattern, which also limits the nesting of braces.
 const MAX_LENGTH: usize = 1024;
 
-pub(super) struct Glob(Vec<Part>);
+pub(super) struct FileGlob(Vec<GlobPart>);
 
-enum Part {
+enum GlobPart {
     Letter(char),
     Class {
         is_negated: bool,
@@ -19,10 +19,10 @@ enum Part {
     Star {
         crosses_slash: bool,
     },
-    Alternatives(Vec<Glob>),
+    Alternatives(Vec<FileGlob>),
 }
 
-impl Glob {
+impl FileGlob {
     /// With `is_extended`, the pattern can use `**`, `{a,b}` and `[!a]`.
     pub(super) fn parse(pattern: &str, is_extended: bool) -> Option<Self> {
         (pattern.len() <= MAX_LENGTH)
@@ -37,12 +37,12 @@ impl Glob {
         let mut parts = Vec::new();
         while let Some(letter) = rest.next_if(|letter| !stop_at.contains(*letter)) {
             parts.push(match letter {
-                '\\' => Part::Letter(rest.next()?),
-                '?' => Part::Class {
+                '\\' => GlobPart::Letter(rest.next()?),
+                '?' => GlobPart::Class {
                     is_negated: true,
                     ranges: vec![('/', '/')],
                 },
-                '*' => Part::Star {
+                '*' => GlobPart::Star {
                     crosses_slash: is_extended && rest.next_if_eq(&'*').is_some(),
                 },
                 '[' => {
@@ -61,16 +61,16 @@ impl Glob {
                             },
                         ));
                     }
-                    Part::Class { is_negated, ranges }
+                    GlobPart::Class { is_negated, ranges }
                 }
                 '{' if is_extended => {
                     let mut alternatives = vec![Self::read(rest, true, ",}")?];
                     while rest.next()? == ',' {
                         alternatives.push(Self::read(rest, true, ",}")?);
                     }
-                    Part::Alternatives(alternatives)
+                    GlobPart::Alternatives(alternatives)
                 }
-                _ => Part::Letter(letter),
+                _ => GlobPart::Letter(letter),
             });
         }
         Some(Self(parts))
@@ -85,10 +85,10 @@ impl Glob {
         for part in &self.0 {
             match part {
                 _ if offsets.is_empty() => break,
-                Part::Letter(wanted) => {
+                GlobPart::Letter(wanted) => {
                     offsets.retain_mut(|at| step(at, &|letter| letter == *wanted))
                 }
-                Part::Class { is_negated, ranges } => offsets.retain_mut(|at| {
+                GlobPart::Class { is_negated, ranges } => offsets.retain_mut(|at| {
                     step(at, &|letter| {
                         ranges
                             .iter()
@@ -96,7 +96,7 @@ impl Glob {
                             != *is_negated
                     })
                 }),
-                Part::Star { crosses_slash } => {
+                GlobPart::Star { crosses_slash } => {
                     for mut at in
                         std::mem::replace(&mut offsets, Vec::with_capacity(path.len() + 1))
                     {
@@ -106,7 +106,7 @@ impl Glob {
                         }
                     }
                 }
-                Part::Alternatives(globs) => {
+                GlobPart::Alternatives(globs) => {
                     offsets = globs
                         .iter()
                         .flat_map(|glob| glob.advance(path, offsets.clone()))

@@ -1,8 +1,8 @@
 //! The charts of one release and their values: aliases, conditions, tags, `import-values` and globals.
 
-use super::chart::{Dependency, Package};
+use super::chart::{ChartDependency, Package};
 use super::context::Context;
-use super::template::{Content, Data, Entry, Map, MapKind, Value};
+use super::template::{GoData, GoMap, GoMapEntry, GoValue, MapKind, WrittenContent};
 use super::values::{merge_layers, underlay};
 use super::{Error, ErrorKind, HelmVersion};
 
@@ -12,13 +12,13 @@ pub(super) struct Instance<'a> {
     pub package: &'a Package,
     pub children: Vec<Instance<'a>>,
     /// The entries of `dependencies` that are enabled.
-    pub dependencies: Vec<&'a Dependency>,
-    defaults: &'a Map<'a>,
+    pub dependencies: Vec<&'a ChartDependency>,
+    defaults: &'a GoMap<'a>,
 }
 
 impl<'a> Instance<'a> {
     /// The enabled charts, and the values of the root chart, which contain those of the others.
-    pub(super) fn resolve(context: &Context<'a>) -> Result<(Self, &'a Map<'a>), Error> {
+    pub(super) fn resolve(context: &Context<'a>) -> Result<(Self, &'a GoMap<'a>), Error> {
         let package = &context.chart.root;
         let mut root = Self::new(context, package, &package.name)?;
         if let Some(layers) = &context.release.default_values {
@@ -74,7 +74,7 @@ impl<'a> Instance<'a> {
     }
 
     /// `tag_sources` are the values of the root chart, followed by the defaults of the subcharts down to this one.
-    fn remove_disabled(&mut self, values: &'a Map<'a>, tag_sources: &[&'a Map<'a>]) {
+    fn remove_disabled(&mut self, values: &'a GoMap<'a>, tag_sources: &[&'a GoMap<'a>]) {
         self.dependencies.retain(|dependency| {
             let tag = |name: String| {
                 tag_sources
@@ -120,7 +120,7 @@ impl<'a> Instance<'a> {
         for dependency in &self.dependencies {
             for import in dependency.entry.items_at("import-values") {
                 let (child, parent) = match &import.content {
-                    Content::Str(name, _) => (format!("exports.{name}"), ".".to_owned()),
+                    WrittenContent::Str(name, _) => (format!("exports.{name}"), ".".to_owned()),
                     _ => (import.text_at("child"), import.text_at("parent")),
                 };
                 if let Some(table) = all
@@ -131,7 +131,7 @@ impl<'a> Instance<'a> {
                     let nested = keys.fold(heap.copy_map(table), |inner, key| {
                         heap.map(
                             MapKind::Any,
-                            [Entry::new(heap.alloc_str(key), inner.into())],
+                            [GoMapEntry::new(heap.alloc_str(key), inner.into())],
                         )
                     });
                     underlay(imported, nested, true);
@@ -148,7 +148,7 @@ impl<'a> Instance<'a> {
     fn coalesce(
         &self,
         context: &Context<'a>,
-        values: &'a Map<'a>,
+        values: &'a GoMap<'a>,
         keeps_nulls: bool,
     ) -> Result<(), Error> {
         context.spend(1)?;
@@ -196,16 +196,16 @@ impl<'a> Instance<'a> {
 /// The mapping under a key, which is added if it is absent. `None` if the key holds something else.
 pub(super) fn section<'a>(
     context: &Context<'a>,
-    values: &Map<'a>,
+    values: &GoMap<'a>,
     key: &'a str,
-) -> Option<&'a Map<'a>> {
+) -> Option<&'a GoMap<'a>> {
     if values.get(key).is_none() {
-        values.insert(Entry::new(key, context.heap.empty_map().into()));
+        values.insert(GoMapEntry::new(key, context.heap.empty_map().into()));
     }
     values.get(key)?.as_map()
 }
 
-fn copy_globals<'a>(context: &Context<'a>, child: &Map<'a>, parent: &Map<'a>) -> Option<()> {
+fn copy_globals<'a>(context: &Context<'a>, child: &GoMap<'a>, parent: &GoMap<'a>) -> Option<()> {
     let inherited = parent
         .get("global")
         .map_or(Some(context.heap.empty_map()), |global| global.as_map())?;
@@ -223,8 +223,8 @@ fn copy_globals<'a>(context: &Context<'a>, child: &Map<'a>, parent: &Map<'a>) ->
                 if let Some(own) = own.flatten() {
                     underlay(copy, own, true);
                 }
-                globals.insert(Entry {
-                    value: Data::Map(copy).at(entry.value.source),
+                globals.insert(GoMapEntry {
+                    value: GoData::Map(copy).at(entry.value.source),
                     ..entry
                 });
             }
@@ -233,7 +233,7 @@ fn copy_globals<'a>(context: &Context<'a>, child: &Map<'a>, parent: &Map<'a>) ->
     Some(())
 }
 
-fn remove_nulls(value: Value<'_>) {
+fn remove_nulls(value: GoValue<'_>) {
     let Some(map) = value.as_map() else { return };
     for entry in map.snapshot() {
         if entry.value.is_nil() {

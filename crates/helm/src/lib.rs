@@ -110,7 +110,7 @@ impl Default for Release {
 
 /// The result of rendering a chart.
 #[derive(Clone, Debug, Default)]
-pub struct Rendering {
+pub struct ChartOutput {
     /// The documents that could be rendered. Each origin chain is: the value, if any, the template that printed it, and the enclosing includes.
     pub output: RenderedText,
     /// Helm stops at the first of these. Here, the other templates are still rendered.

@@ -4,7 +4,10 @@ use seaworthy_base::value::{Constraint, SemVer};
 
 use super::context::Context;
 use super::instance::Instance;
-use super::template::{Data, Entry, ListKind, MapKind, Role, Source, StructType, Value, Written};
+use super::template::{
+    GoData, GoMapEntry, GoValue, ListKind, MapKind, SourceRole, StructType, TextSource,
+    WrittenValue,
+};
 use super::{Error, ErrorKind, HelmVersion};
 
 /// The defaults of Helm 3.22 and 4.3 without a cluster: the version and the API groups of their Kubernetes client.
@@ -86,7 +89,7 @@ impl<'a> Context<'a> {
         })
     }
 
-    pub(super) fn release_object(&self) -> Result<Value<'a>, Error> {
+    pub(super) fn release_object(&self) -> Result<GoValue<'a>, Error> {
         let (heap, release) = (self.heap, self.release);
         let is_label = |label: &str| {
             !label.is_empty()
@@ -109,15 +112,15 @@ impl<'a> Context<'a> {
             ("Name", heap.string(&release.name)),
             ("Namespace", heap.string(&release.namespace)),
             ("Service", heap.string("Helm")),
-            ("Revision", Data::Int(1).into()),
-            ("IsInstall", Data::Bool(!release.is_upgrade).into()),
-            ("IsUpgrade", Data::Bool(release.is_upgrade).into()),
+            ("Revision", GoData::Int(1).into()),
+            ("IsInstall", GoData::Bool(!release.is_upgrade).into()),
+            ("IsUpgrade", GoData::Bool(release.is_upgrade).into()),
         ];
         Ok(heap.object(MapKind::Any, fields))
     }
 
     /// Also checks the chart's `kubeVersion`.
-    pub(super) fn capabilities(&self) -> Result<Value<'a>, Error> {
+    pub(super) fn capabilities(&self) -> Result<GoValue<'a>, Error> {
         let (heap, root) = (self.heap, &self.chart.root);
         let given = self
             .release
@@ -187,7 +190,7 @@ impl<'a> Context<'a> {
                 "APIVersions",
                 heap.list(
                     ListKind::Versions,
-                    apis.map(|api| heap.str(api, Source::default())),
+                    apis.map(|api| heap.str(api, TextSource::default())),
                 )
                 .into(),
             ),
@@ -202,7 +205,7 @@ impl<'a> Context<'a> {
         Ok(heap.object(MapKind::Struct(&CAPABILITIES), fields))
     }
 
-    pub(super) fn files_object(&self, instance: &Instance<'a>) -> Value<'a> {
+    pub(super) fn files_object(&self, instance: &Instance<'a>) -> GoValue<'a> {
         let files = instance.package.other_files.iter().map(|(name, &index)| {
             let text = self.content(index);
             (name.as_str(), self.heap.bytes(text.text, text.source))
@@ -210,12 +213,12 @@ impl<'a> Context<'a> {
         self.heap.object(MapKind::Files, files)
     }
 
-    pub(super) fn chart_object(&self, instance: &Instance<'a>) -> Value<'a> {
+    pub(super) fn chart_object(&self, instance: &Instance<'a>) -> GoValue<'a> {
         let (heap, package) = (self.heap, instance.package);
         let (metadata, file) = (&package.metadata, package.metadata_file);
         let is_root = std::ptr::eq(package, &self.chart.root);
-        let strings = |written: &Written, key| {
-            Value::from(
+        let strings = |written: &WrittenValue, key| {
+            GoValue::from(
                 heap.list(
                     ListKind::Strings,
                     written
@@ -232,7 +235,7 @@ impl<'a> Context<'a> {
         let dependencies = instance.dependencies.iter().map(|dependency| {
             let fields = [
                 ("Name", heap.string(&dependency.key)),
-                ("Enabled", Data::Bool(true).into()),
+                ("Enabled", GoData::Bool(true).into()),
                 ("Tags", strings(&dependency.entry, "tags")),
                 ("ImportValues", strings(&dependency.entry, "import-values")),
             ];
@@ -246,7 +249,7 @@ impl<'a> Context<'a> {
                     written
                         .entries()
                         .iter()
-                        .map(|entry| Entry::new(&entry.key, heap.string(&entry.value.text()))),
+                        .map(|entry| GoMapEntry::new(&entry.key, heap.string(&entry.value.text()))),
                 )
             },
         );
@@ -261,10 +264,10 @@ impl<'a> Context<'a> {
             ),
             (
                 "Deprecated",
-                Data::Bool(metadata.text_at("deprecated") == "true").into(),
+                GoData::Bool(metadata.text_at("deprecated") == "true").into(),
             ),
             ("Annotations", annotations.into()),
-            ("IsRoot", Data::Bool(is_root).into()),
+            ("IsRoot", GoData::Bool(is_root).into()),
         ];
         fields.extend(
             metadata
@@ -286,14 +289,14 @@ impl<'a> Context<'a> {
     fn record(
         &self,
         shape: &'static StructType,
-        written: &Written,
+        written: &WrittenValue,
         file: usize,
-        special: impl IntoIterator<Item = (&'a str, Value<'a>)>,
-    ) -> Value<'a> {
+        special: impl IntoIterator<Item = (&'a str, GoValue<'a>)>,
+    ) -> GoValue<'a> {
         let strings = shape.fields.iter().map(|&(name, key)| {
-            let source = written.get(key).map(|field| Source {
+            let source = written.get(key).map(|field| TextSource {
                 span: field.span,
-                ..Source::file(file as u32, Role::Value).derived()
+                ..TextSource::file(file as u32, SourceRole::Value).derived()
             });
             (
                 name,

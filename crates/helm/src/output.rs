@@ -6,10 +6,10 @@ use seaworthy_base::span::{Location, Origin, OriginId, OriginRole, Origins, Sour
 use seaworthy_yaml::{Kind, Node, Syntax, Tree};
 
 use super::context::Context;
-use super::glob::Glob;
+use super::glob::FileGlob;
 use super::render::MAX_ERRORS;
-use super::template::{Frame, Role, Source, TextBuilder, yaml_error};
-use super::{Error, ErrorKind, RandomValue, Rendering};
+use super::template::{CallFrame, SourceRole, TextBuilder, TextSource, yaml_error};
+use super::{ChartOutput, Error, ErrorKind, RandomValue};
 
 /// Helm's `InstallOrder`. Helm 3 lacks the last two.
 const INSTALL_ORDER: &str = "PriorityClass Namespace NetworkPolicy ResourceQuota LimitRange PodSecurityPolicy PodDisruptionBudget \
@@ -45,7 +45,9 @@ impl<'a> RenderedFile<'a> {
                 .map(|line| all.range_of(line));
             text = TextBuilder::without(
                 &all,
-                lines.filter(|line| all.source_of(line.start..line.start + 1).role == Role::Gap),
+                lines.filter(|line| {
+                    all.source_of(line.start..line.start + 1).role == SourceRole::Gap
+                }),
             );
         }
         Self {
@@ -57,7 +59,7 @@ impl<'a> RenderedFile<'a> {
     }
 }
 
-struct Document<'f> {
+struct RenderedDocument<'f> {
     file: &'f RenderedFile<'f>,
     range: Range<usize>,
     kind: String,
@@ -68,8 +70,8 @@ pub(super) fn write(
     context: &Context<'_>,
     crds: &[(String, usize)],
     files: &[RenderedFile<'_>],
-    frames: &[Frame],
-    rendering: &mut Rendering,
+    frames: &[CallFrame],
+    rendering: &mut ChartOutput,
 ) -> Result<(), Error> {
     let release = context.release;
     let crds = crds.iter().map(|(name, file)| {
@@ -82,7 +84,7 @@ pub(super) fn write(
     let crds = crds.collect::<Result<Vec<_>, _>>()?;
     let mut documents: Vec<_> = crds
         .iter()
-        .map(|file| Document {
+        .map(|file| RenderedDocument {
             file,
             range: 0..file.text.text.len(),
             kind: String::new(),
@@ -100,7 +102,7 @@ pub(super) fn write(
         .filter(|_| release.show_only.is_empty())
         .collect();
     for pattern in &release.show_only {
-        let (glob, before) = (Glob::parse(pattern, false), shown.len());
+        let (glob, before) = (FileGlob::parse(pattern, false), shown.len());
         shown.extend(documents.iter().filter(|document| {
             glob.as_ref()
                 .zip(document.file.name.split_once('/'))
@@ -134,9 +136,9 @@ pub(super) fn write(
         });
 
         // Hooks are created again on every run anyway.
-        let random = out.segments[first_segment..]
-            .iter()
-            .filter(|segment| segment.source.role == Role::Random && document.hooks.is_empty());
+        let random = out.segments[first_segment..].iter().filter(|segment| {
+            segment.source.role == SourceRole::Random && document.hooks.is_empty()
+        });
         let calls = random.filter_map(|segment| context.locate(segment.source));
         rendering.random.extend(calls.map(|call| RandomValue {
             call,
@@ -153,16 +155,16 @@ pub(super) fn write(
 fn sorted_documents<'f>(
     context: &Context<'_>,
     files: &'f [RenderedFile<'f>],
-    frames: &[Frame],
+    frames: &[CallFrame],
     errors: &mut Vec<Error>,
-) -> Result<Vec<Document<'f>>, Error> {
+) -> Result<Vec<RenderedDocument<'f>>, Error> {
     let (mut tree, mut documents) = (Tree::default(), Vec::new());
     for file in files {
         for text in split(&file.text.text, context.is_v3()) {
             context.spend(500)?;
             let range = file.text.as_text().range_of(text);
             match read_head(&mut tree, text) {
-                Ok((kind, hooks)) => documents.push(Document {
+                Ok((kind, hooks)) => documents.push(RenderedDocument {
                     file,
                     range,
                     kind,
@@ -222,18 +224,18 @@ fn split(text: &str, is_v3: bool) -> Vec<&str> {
 }
 
 /// Why Helm cannot read a rendered document.
-struct Problem {
+struct DocumentError {
     span: Span,
     message: String,
     helm_text: String,
 }
 
 /// The kind and the hooks of a document.
-fn read_head(tree: &mut Tree, text: &str) -> Result<(String, Vec<String>), Problem> {
+fn read_head(tree: &mut Tree, text: &str) -> Result<(String, Vec<String>), DocumentError> {
     tree.parse(text, Syntax::Yaml);
     let document = tree.documents().next();
     if let Some(error) = document.and_then(|document| document.error()) {
-        return Err(Problem {
+        return Err(DocumentError {
             span: error.span,
             message: format!("the output is not valid YAML: {}", error.message),
             helm_text: yaml_error(text, error),
@@ -265,7 +267,7 @@ fn read_head(tree: &mut Tree, text: &str) -> Result<(String, Vec<String>), Probl
                 |key| format!("the rendered `{key}`")
             )
         );
-        return Err(Problem {
+        return Err(DocumentError {
             span: node.span().first_line(text),
             helm_text: format!("error unmarshaling JSON: {message}"),
             message,
@@ -287,14 +289,14 @@ fn read_head(tree: &mut Tree, text: &str) -> Result<(String, Vec<String>), Probl
     ))
 }
 
-impl Problem {
+impl DocumentError {
     /// `offset` is where the document starts in the file's output.
     fn locate(
         self,
         context: &Context<'_>,
         file: &RenderedFile<'_>,
         offset: usize,
-        frames: &[Frame],
+        frames: &[CallFrame],
     ) -> Error {
         let text = file.text.as_text();
         let at =
@@ -334,7 +336,7 @@ impl Problem {
             (start..end)
                 .filter_map(segment_at)
                 .map(|segment| segment.source)
-                .find(|source| source.role == Role::Indent)
+                .find(|source| source.role == SourceRole::Indent)
         };
         let is_about_structure = ["did not find expected", "not allowed in this context"]
             .iter()
@@ -379,16 +381,16 @@ impl Problem {
     }
 }
 
-fn frame(frames: &[Frame], number: u32) -> Option<&Frame> {
+fn frame(frames: &[CallFrame], number: u32) -> Option<&CallFrame> {
     frames.get((number as usize).checked_sub(1)?)
 }
 
-fn record_origins(out: &TextBuilder, frames: &[Frame], rendering: &mut Rendering) {
+fn record_origins(out: &TextBuilder, frames: &[CallFrame], rendering: &mut ChartOutput) {
     let origins = &mut rendering.output.origins;
     let mut known = vec![None; frames.len() + 1];
     for segment in &out.segments {
         let printed_by = frame_origin(origins, frames, &mut known, segment.frame);
-        let origin = if segment.source.role == Role::Indent {
+        let origin = if segment.source.role == SourceRole::Indent {
             printed_by
         } else {
             add_origin(origins, segment.source, printed_by)
@@ -399,7 +401,7 @@ fn record_origins(out: &TextBuilder, frames: &[Frame], rendering: &mut Rendering
 
 fn frame_origin(
     origins: &mut Origins,
-    frames: &[Frame],
+    frames: &[CallFrame],
     known: &mut [Option<OriginId>],
     number: u32,
 ) -> Option<OriginId> {
@@ -413,13 +415,13 @@ fn frame_origin(
 
 fn add_origin(
     origins: &mut Origins,
-    source: Source,
+    source: TextSource,
     previous: Option<OriginId>,
 ) -> Option<OriginId> {
     let role = match source.role {
-        Role::None => return previous,
-        Role::Value => OriginRole::Value,
-        Role::Random | Role::Gap => OriginRole::Placeholder,
+        SourceRole::None => return previous,
+        SourceRole::Value => OriginRole::Value,
+        SourceRole::Random | SourceRole::Gap => OriginRole::Placeholder,
         _ => OriginRole::Template,
     };
     Some(origins.add(Origin {

@@ -4,7 +4,7 @@ use seaworthy_base::files::ProjectFiles;
 use seaworthy_base::value::{Constraint, SemVer};
 use seaworthy_yaml::Syntax;
 
-use super::template::Written;
+use super::template::WrittenValue;
 
 /// The directory for downloaded charts, relative to the root of the project.
 pub const CHART_CACHE: &str = ".seaworthy/charts";
@@ -38,7 +38,7 @@ impl RemoteChart {
                             let version = if is_directory {
                                 let bytes = files.read(&format!("{path}/Chart.yaml")).ok()?;
                                 let metadata =
-                                    Written::parse(str::from_utf8(&bytes).ok()?, Syntax::Yaml)
+                                    WrittenValue::parse(str::from_utf8(&bytes).ok()?, Syntax::Yaml)
                                         .ok()?;
                                 (metadata.text_at("name") == self.name)
                                     .then(|| metadata.text_at("version"))?

@@ -17,9 +17,10 @@ use super::output::{
     RenderedFile, {self},
 };
 use super::template::{
-    Dialect, Engine, Entry, Heap, Map, MapKind, Source, Text, Unit, Value, Written, {self},
+    Dialect, Executor, GoMap, GoMapEntry, GoValue, Heap, MapKind, ParsedTemplate, TextSource,
+    TracedText, WrittenValue, {self},
 };
-use super::{Chart, Error, ErrorKind, Release, Rendering};
+use super::{Chart, ChartOutput, Error, ErrorKind, Release};
 
 /// Enough for the deepest nesting that the engine allows, even without optimization. Only the part in use takes memory.
 const STACK_BYTES: usize = 64 << 20;
@@ -31,13 +32,13 @@ pub(super) const MAX_ERRORS: usize = 50;
 impl Chart {
     /// Renders the chart. If there are no errors and no gaps, the text equals the output of `helm template`.
     #[must_use]
-    pub fn render(&self, release: &Release) -> Rendering {
+    pub fn render(&self, release: &Release) -> ChartOutput {
         self.render_within(release, &Budget::unlimited())
     }
 
     /// Like [`Self::render`]. If the budget runs out, the rendering has an error of the kind [`ErrorKind::Limit`].
     #[must_use]
-    pub fn render_within(&self, release: &Release, budget: &Budget) -> Rendering {
+    pub fn render_within(&self, release: &Release, budget: &Budget) -> ChartOutput {
         with_large_stack(|| {
             let heap = Heap::within(budget);
             let paths = RefCell::new(self.files.iter().map(|file| file.path.clone()).collect());
@@ -47,9 +48,9 @@ impl Chart {
                 heap: &heap,
                 paths,
             };
-            let mut run = Run {
+            let mut run = RenderRun {
                 context: &context,
-                rendering: Rendering::default(),
+                rendering: ChartOutput::default(),
                 templates: Vec::new(),
                 crds: Vec::new(),
             };
@@ -82,18 +83,18 @@ pub fn expand(
         .map_err(over_limit)?;
     with_large_stack(|| {
         let heap = Heap::within(budget);
-        let data = Written::parse(&data, Syntax::Json).map_err(|error| error.message)?;
-        let mut engine = Engine::new(&heap, Dialect::ArgoCd);
+        let data = WrittenValue::parse(&data, Syntax::Json).map_err(|error| error.message)?;
+        let mut engine = Executor::new(&heap, Dialect::ArgoCd);
         engine.missing_key_is_error = missing_key_is_error;
-        let unit = |template| Unit {
+        let unit = |template| ParsedTemplate {
             name: "",
-            text: Text::new(text, Source::default()),
+            text: TracedText::new(text, TextSource::default()),
             template: Arc::new(template),
         };
         template::parse(text)
             .and_then(|template| engine.add(unit(template)))
             .map_err(|error| error.message)?;
-        let out = engine.execute("", data.to_value(&heap, &Text::default()));
+        let out = engine.execute("", data.to_value(&heap, &TracedText::default()));
         heap.charge(budget).map_err(over_limit)?;
         out.map(|out| out.text).map_err(|failure| failure.message)
     })
@@ -117,20 +118,20 @@ pub(super) fn with_large_stack<T: Send>(work: impl Fn() -> T + Sync) -> T {
 struct TemplateFile<'a> {
     /// Such as `app/charts/db/templates/service.yaml`, with the names of the charts, not of their directories.
     name: &'a str,
-    base_path: Value<'a>,
+    base_path: GoValue<'a>,
     file: usize,
     /// The value of `$`.
-    root: &'a Map<'a>,
+    root: &'a GoMap<'a>,
 }
 
-struct Run<'r, 'a> {
+struct RenderRun<'r, 'a> {
     context: &'r Context<'a>,
-    rendering: Rendering,
+    rendering: ChartOutput,
     templates: Vec<TemplateFile<'a>>,
     crds: Vec<(String, usize)>,
 }
 
-impl<'a> Run<'_, 'a> {
+impl<'a> RenderRun<'_, 'a> {
     fn render(&mut self) -> Result<(), Error> {
         let (context, chart) = (self.context, self.context.chart);
         if chart.is_library() && !chart.allows_gaps {
@@ -146,7 +147,7 @@ impl<'a> Run<'_, 'a> {
             .map(|dependency| dependency.remote.name.as_str())
             .collect();
         if !missing.is_empty() && !chart.allows_gaps {
-            return Err(Error::of_missing(&missing, context.is_v3()));
+            return Err(Error::from_missing(&missing, context.is_v3()));
         }
         let shared = [
             ("Release", context.release_object()?),
@@ -160,7 +161,7 @@ impl<'a> Run<'_, 'a> {
             Reverse((template.name.matches('/').count(), template.name))
         });
 
-        let mut engine = Engine::new(
+        let mut engine = Executor::new(
             context.heap,
             if context.is_v3() {
                 Dialect::Helm3
@@ -205,9 +206,9 @@ impl<'a> Run<'_, 'a> {
         &mut self,
         instance: &Instance<'a>,
         path: &str,
-        values: &'a Map<'a>,
-        shared: [(&'a str, Value<'a>); 2],
-    ) -> Result<Value<'a>, Error> {
+        values: &'a GoMap<'a>,
+        shared: [(&'a str, GoValue<'a>); 2],
+    ) -> Result<GoValue<'a>, Error> {
         let (context, heap, package) = (self.context, self.context.heap, instance.package);
         context.spend(context.chart.files[package.metadata_file].text.len() / 8)?;
         let gaps = self.rendering.output.gaps.len();
@@ -222,7 +223,7 @@ impl<'a> Run<'_, 'a> {
             context.values_kind(),
             own.into_iter()
                 .chain(shared)
-                .map(|(key, value)| Entry::new(key, value)),
+                .map(|(key, value)| GoMapEntry::new(key, value)),
         );
         let base_path = heap.string(&format!("{path}/templates"));
         let is_library = package.is_library();
@@ -254,7 +255,7 @@ impl<'a> Run<'_, 'a> {
         );
         for child in &instance.children {
             let values = section(context, values, child.name).unwrap_or_else(|| heap.empty_map());
-            subcharts.insert(Entry::new(
+            subcharts.insert(GoMapEntry::new(
                 child.name,
                 self.add_instance(
                     child,
@@ -294,7 +295,7 @@ impl<'a> Run<'_, 'a> {
         Ok(root.into())
     }
 
-    fn check_schema(&mut self, instance: &Instance<'a>, values: &'a Map<'a>) {
+    fn check_schema(&mut self, instance: &Instance<'a>, values: &'a GoMap<'a>) {
         let (context, package) = (self.context, instance.package);
         let Some(file) = package
             .schema_file
@@ -323,7 +324,7 @@ impl<'a> Run<'_, 'a> {
             .into_iter()
             .take(MAX_ERRORS)
         {
-            let (mut value, mut source) = (Value::from(values), Source::default());
+            let (mut value, mut source) = (GoValue::from(values), TextSource::default());
             for key in &path {
                 let item = || value.as_list()?.get(key.parse::<usize>().ok()?).copied();
                 let Some(next) = value.as_map().and_then(|map| map.get(key)).or_else(item) else {
@@ -331,7 +332,7 @@ impl<'a> Run<'_, 'a> {
                 };
                 (value, source) = (next, next.source);
             }
-            let error = Error::of_schema(
+            let error = Error::from_schema(
                 instance.name,
                 &path,
                 &problem,
@@ -343,7 +344,7 @@ impl<'a> Run<'_, 'a> {
     }
 
     /// Adds all templates to the engine, and leaves out those with syntax errors.
-    fn parse(&mut self, engine: &mut Engine<'a>) -> Result<(), Error> {
+    fn parse(&mut self, engine: &mut Executor<'a>) -> Result<(), Error> {
         let context = self.context;
         for template in &self.templates {
             let file = &context.chart.files[template.file];
@@ -352,7 +353,7 @@ impl<'a> Run<'_, 'a> {
                     + 16 * memchr::memchr_iter(b'{', file.text.as_bytes()).count() / 2,
             )?;
             let added = file.template().clone().and_then(|parsed| {
-                engine.add(Unit {
+                engine.add(ParsedTemplate {
                     name: template.name,
                     text: context.text(template.file),
                     template: parsed,
@@ -361,7 +362,7 @@ impl<'a> Run<'_, 'a> {
             if let Err(error) = added {
                 self.rendering
                     .errors
-                    .push(Error::of_syntax(&error, template.name, file));
+                    .push(Error::from_syntax(&error, template.name, file));
                 engine.has_missing_templates = true;
             }
         }
@@ -370,7 +371,7 @@ impl<'a> Run<'_, 'a> {
 
     fn execute(
         &mut self,
-        engine: &mut Engine<'a>,
+        engine: &mut Executor<'a>,
         template: &TemplateFile<'a>,
     ) -> Result<Option<RenderedFile<'a>>, Error> {
         let (context, name) = (self.context, template.name);
@@ -378,7 +379,7 @@ impl<'a> Run<'_, 'a> {
             ("Name", context.heap.string(name)),
             ("BasePath", template.base_path),
         ];
-        template.root.insert(Entry::new(
+        template.root.insert(GoMapEntry::new(
             "Template",
             context.heap.object(MapKind::Any, fields),
         ));
@@ -405,7 +406,7 @@ impl<'a> Run<'_, 'a> {
                         engine.effects.has_lookup.get(),
                     )));
                 }
-                Err(failure) => Error::of_failure(&failure, |source| context.locate(source)),
+                Err(failure) => Error::from_failure(&failure, |source| context.locate(source)),
             };
             let kind = error.kind;
             if kind == ErrorKind::Limit {
@@ -441,7 +442,7 @@ pub(super) fn is_partial(name: &str) -> bool {
         .is_some_and(|base| base.starts_with('_'))
 }
 
-fn mark_incomplete(map: &Map<'_>) {
+fn mark_incomplete(map: &GoMap<'_>) {
     map.is_incomplete.set(true);
     map.entries()
         .iter()

@@ -4,7 +4,9 @@ use seaworthy_yaml::Syntax;
 
 use super::HelmVersion;
 use super::context::Context;
-use super::template::{Data, Entry, Heap, ListKind, Map, Source, Text, Value, Written};
+use super::template::{
+    GoData, GoMap, GoMapEntry, GoValue, Heap, ListKind, TextSource, TracedText, WrittenValue,
+};
 
 /// Helm's limits.
 const MAX_INDEX: usize = 65_536;
@@ -25,12 +27,12 @@ pub enum SetKind {
 
 pub(super) fn apply<'a>(
     context: &Context<'a>,
-    values: &'a Map<'a>,
+    values: &'a GoMap<'a>,
     kind: SetKind,
     text: &str,
-    source: Source,
+    source: TextSource,
 ) -> Result<(), String> {
-    let mut parser = Parser {
+    let mut parser = SetParser {
         heap: context.heap,
         rest: text,
         kind,
@@ -53,14 +55,14 @@ pub(super) fn apply<'a>(
     Ok(())
 }
 
-struct Parser<'t, 'a> {
+struct SetParser<'t, 'a> {
     heap: &'a Heap,
     rest: &'t str,
     kind: SetKind,
-    source: Source,
+    source: TextSource,
 }
 
-impl<'a> Parser<'_, 'a> {
+impl<'a> SetParser<'_, 'a> {
     /// Reads up to one of the characters in `stops`, and returns which it was.
     fn until(&mut self, stops: &str) -> (&'a str, Option<char>) {
         let (mut letters, mut read) = (self.rest.chars(), String::new());
@@ -78,7 +80,7 @@ impl<'a> Parser<'_, 'a> {
         (self.heap.alloc_str(&read), stop)
     }
 
-    fn key(&mut self, map: &Map<'a>, depth: usize) -> Result<(), String> {
+    fn key(&mut self, map: &GoMap<'a>, depth: usize) -> Result<(), String> {
         match self.until("=[,.") {
             ("", None) => {}
             (key, None | Some(',')) => return Err(format!("key {key:?} has no value")),
@@ -94,7 +96,7 @@ impl<'a> Parser<'_, 'a> {
                     return Err(format!("key map {key:?} has no value"));
                 }
                 if !key.is_empty() && !is_cut_off {
-                    map.insert(Entry {
+                    map.insert(GoMapEntry {
                         key,
                         key_source: self.source,
                         value,
@@ -109,9 +111,9 @@ impl<'a> Parser<'_, 'a> {
     fn after(
         &mut self,
         sign: char,
-        old: Option<Value<'a>>,
+        old: Option<GoValue<'a>>,
         depth: usize,
-    ) -> Result<Value<'a>, String> {
+    ) -> Result<GoValue<'a>, String> {
         let conflict = "unable to parse key: it already has a value of another type";
         match sign {
             '=' => self.value(),
@@ -123,7 +125,7 @@ impl<'a> Parser<'_, 'a> {
                     .map_or(Some(self.heap.empty_map()), |old| old.as_map())
                     .ok_or(conflict)?;
                 self.key(map, depth + 1)?;
-                Ok(Data::Map(map).at(self.source))
+                Ok(GoData::Map(map).at(self.source))
             }
             _ => {
                 let mut items = old
@@ -139,8 +141,8 @@ impl<'a> Parser<'_, 'a> {
                 match self.until("=[.") {
                     ("", None) => {}
                     ("", Some(sign)) => {
-                        items.resize(items.len().max(index + 1), Value::default());
-                        let old = Some(items[index]).filter(|old: &Value<'a>| {
+                        items.resize(items.len().max(index + 1), GoValue::default());
+                        let old = Some(items[index]).filter(|old: &GoValue<'a>| {
                             if sign == '.' {
                                 old.as_map().is_some()
                             } else {
@@ -158,7 +160,7 @@ impl<'a> Parser<'_, 'a> {
         }
     }
 
-    fn value(&mut self) -> Result<Value<'a>, String> {
+    fn value(&mut self) -> Result<GoValue<'a>, String> {
         if self.kind == SetKind::Json {
             return self.json();
         }
@@ -182,19 +184,19 @@ impl<'a> Parser<'_, 'a> {
         }
     }
 
-    fn typed(&self, text: &'a str) -> Value<'a> {
+    fn typed(&self, text: &'a str) -> GoValue<'a> {
         let data = match (text.to_ascii_lowercase().as_str(), text.parse()) {
             _ if self.kind != SetKind::Typed => return self.heap.str(text, self.source),
-            ("true", _) => Data::Bool(true),
-            ("false", _) => Data::Bool(false),
-            ("null", _) => Data::Nil,
-            (_, Ok(number)) if text == "0" || !text.starts_with('0') => Data::Int64(number),
+            ("true", _) => GoData::Bool(true),
+            ("false", _) => GoData::Bool(false),
+            ("null", _) => GoData::Nil,
+            (_, Ok(number)) if text == "0" || !text.starts_with('0') => GoData::Int64(number),
             _ => return self.heap.str(text, self.source),
         };
         data.at(self.source)
     }
 
-    fn json(&mut self) -> Result<Value<'a>, String> {
+    fn json(&mut self) -> Result<GoValue<'a>, String> {
         let mut stream =
             serde_json::Deserializer::from_str(self.rest).into_iter::<serde::de::IgnoredAny>();
         if !self.rest.trim_start().starts_with(',') {
@@ -208,8 +210,8 @@ impl<'a> Parser<'_, 'a> {
             .trim_start()
             .strip_prefix(',')
             .unwrap_or(rest.trim_start());
-        Ok(Written::parse(json, Syntax::Json)
+        Ok(WrittenValue::parse(json, Syntax::Json)
             .map_err(|error| error.message)?
-            .to_value(self.heap, &Text::new("", self.source)))
+            .to_value(self.heap, &TracedText::new("", self.source)))
     }
 }

@@ -6,19 +6,19 @@ use seaworthy_base::span::Span;
 use seaworthy_yaml::Syntax;
 
 use super::context::Context;
-use super::template::{Map, Role, Source, SyntaxError, Text, Written};
+use super::template::{GoMap, SourceRole, SyntaxError, TextSource, TracedText, WrittenValue};
 use super::{Error, ErrorKind, FileSpan, HelmVersion, SetKind, set};
 
 /// One source of values: a file or a `--set`. If it is invalid, rendering reports that.
 #[derive(Clone, Debug)]
 pub struct ValuesLayer {
     pub(super) path: Option<Arc<str>>,
-    input: Input,
+    input: LayerContent,
 }
 
 #[derive(Clone, Debug)]
-enum Input {
-    Documents(Arc<[Result<Written, SyntaxError>]>),
+enum LayerContent {
+    Documents(Arc<[Result<WrittenValue, SyntaxError>]>),
     Set(SetKind, String, Span),
 }
 
@@ -28,7 +28,7 @@ impl ValuesLayer {
     pub fn file(path: &str, text: &str) -> Self {
         Self {
             path: Some(path.into()),
-            input: Input::Documents(Written::parse_all(text, Syntax::Yaml).into()),
+            input: LayerContent::Documents(WrittenValue::parse_all(text, Syntax::Yaml).into()),
         }
     }
 
@@ -38,15 +38,15 @@ impl ValuesLayer {
         let (path, span) = place.map(|place| (place.path, place.span)).unzip();
         Self {
             path,
-            input: Input::Set(kind, assignments.to_owned(), span.unwrap_or_default()),
+            input: LayerContent::Set(kind, assignments.to_owned(), span.unwrap_or_default()),
         }
     }
 
     /// The documents that could be read.
-    pub(super) fn documents(&self) -> impl Iterator<Item = &Written> {
+    pub(super) fn documents(&self) -> impl Iterator<Item = &WrittenValue> {
         let documents = match &self.input {
-            Input::Documents(documents) => &documents[..],
-            Input::Set(..) => &[],
+            LayerContent::Documents(documents) => &documents[..],
+            LayerContent::Set(..) => &[],
         };
         documents.iter().flatten()
     }
@@ -56,17 +56,20 @@ impl ValuesLayer {
 pub(super) fn merge_layers<'a>(
     context: &Context<'a>,
     layers: &[ValuesLayer],
-) -> Result<&'a Map<'a>, Error> {
+) -> Result<&'a GoMap<'a>, Error> {
     let merged = context.heap.empty_map();
     for layer in layers {
-        let source = layer.path.as_ref().map_or_else(Source::default, |path| {
-            Source::file(context.file_index(path), Role::Value)
-        });
+        let source = layer
+            .path
+            .as_ref()
+            .map_or_else(TextSource::default, |path| {
+                TextSource::file(context.file_index(path), SourceRole::Value)
+            });
         let fail = |span, message| {
             Error::new(
                 ErrorKind::Values,
                 message,
-                context.locate(Source { span, ..source }),
+                context.locate(TextSource { span, ..source }),
             )
         };
         let unreadable = |span, cause: &str| {
@@ -76,18 +79,18 @@ pub(super) fn merge_layers<'a>(
             ))
         };
         match &layer.input {
-            Input::Set(kind, text, span) => set::apply(
+            LayerContent::Set(kind, text, span) => set::apply(
                 context,
                 merged,
                 *kind,
                 text,
-                Source {
+                TextSource {
                     span: *span,
                     ..source.derived()
                 },
             )
             .map_err(|message| fail(*span, message))?,
-            Input::Documents(documents) => {
+            LayerContent::Documents(documents) => {
                 let count = if context.release.helm_version == HelmVersion::V3 {
                     1
                 } else {
@@ -97,7 +100,7 @@ pub(super) fn merge_layers<'a>(
                     let written = document
                         .as_ref()
                         .map_err(|error| unreadable(error.span, &error.message))?;
-                    let value = written.to_value(context.heap, &Text::new("", source));
+                    let value = written.to_value(context.heap, &TracedText::new("", source));
                     match value.as_map() {
                         Some(map) => overlay(merged, map),
                         None if value.is_nil() => {}
@@ -112,7 +115,7 @@ pub(super) fn merge_layers<'a>(
     Ok(merged)
 }
 
-pub(super) fn overlay<'a>(target: &Map<'a>, upper: &Map<'a>) {
+pub(super) fn overlay<'a>(target: &GoMap<'a>, upper: &GoMap<'a>) {
     for entry in upper.snapshot() {
         match target
             .get(entry.key)
@@ -126,7 +129,7 @@ pub(super) fn overlay<'a>(target: &Map<'a>, upper: &Map<'a>) {
 }
 
 /// Adds the defaults that `target` lacks. Unless `keeps_nulls` is set, a `null` in `target` deletes a default.
-pub(super) fn underlay<'a>(target: &Map<'a>, defaults: &Map<'a>, keeps_nulls: bool) {
+pub(super) fn underlay<'a>(target: &GoMap<'a>, defaults: &GoMap<'a>, keeps_nulls: bool) {
     for default in defaults.snapshot() {
         match target.get(default.key) {
             None => target.insert(default),

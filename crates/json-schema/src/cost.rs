@@ -5,7 +5,7 @@ use rustc_hash::FxHashMap;
 use seaworthy_base::value::pattern::Size;
 use serde_json::Value;
 
-use super::nodes::View;
+use super::nodes::JsonView;
 
 /// Upper limit for schemas nested in each other while one value is checked.
 const MAX_DEPTH: usize = 300;
@@ -38,20 +38,21 @@ impl Estimator {
     }
 
     /// Spends the most steps that validating a value can take. Returns whether they were granted.
-    pub(super) fn is_affordable(&self, value: View<'_>, spend: &Spend<'_>) -> bool {
+    pub(super) fn is_affordable(&self, value: JsonView<'_>, spend: &Spend<'_>) -> bool {
         self.visit(&self.schema, value, 0, spend)
     }
 
-    fn visit(&self, schema: &Value, value: View<'_>, depth: usize, spend: &Spend<'_>) -> bool {
+    fn visit(&self, schema: &Value, value: JsonView<'_>, depth: usize, spend: &Spend<'_>) -> bool {
         // Endless recursion exhausts any budget.
         if !spend(if depth > MAX_DEPTH { usize::MAX } else { 4 }) {
             return false;
         }
-        let visit = |schema: &Value, value: View<'_>| self.visit(schema, value, depth + 1, spend);
+        let visit =
+            |schema: &Value, value: JsonView<'_>| self.visit(schema, value, depth + 1, spend);
         let Some(keywords) = schema.as_object() else {
             return children(schema).all(|schema| visit(schema, value));
         };
-        let length = |value: View<'_>| value.as_string().map_or(0, |text| text.len());
+        let length = |value: JsonView<'_>| value.as_string().map_or(0, |text| text.len());
         let search = |pattern: &str, length| {
             spend(
                 self.patterns
@@ -82,7 +83,7 @@ impl Estimator {
                 .all(|(key, value)| visit(&inner[&*key], value)),
             "propertyNames" => value
                 .members()
-                .all(|(key, _)| visit(inner, View::Text(&key))),
+                .all(|(key, _)| visit(inner, JsonView::Text(&key))),
             "patternProperties" => {
                 inner
                     .as_object()

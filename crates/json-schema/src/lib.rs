@@ -13,7 +13,7 @@ use serde_json::{Map, Value, json};
 
 use cost::Estimator;
 pub use cost::patterns;
-use nodes::{Nodes, View};
+use nodes::{JsonView, Nodes};
 pub use values::ValuesSchema;
 
 /// A compiled schema.
@@ -27,7 +27,7 @@ pub struct Schema {
 
 /// A node that violates a schema.
 #[derive(Clone, Debug)]
-pub struct Failure<'t> {
+pub struct SchemaFailure<'t> {
     /// The node that fails; for a missing property, the mapping that lacks it.
     pub node: Node<'t>,
     /// The kind of violation.
@@ -69,7 +69,7 @@ impl Schema {
     ///
     /// # Errors
     /// See [`Schema::new`].
-    pub fn of_user(schema: &Value) -> Result<Self, String> {
+    pub fn from_user(schema: &Value) -> Result<Self, String> {
         let mut schema = schema.clone();
         check_patterns(&schema)?;
         modernise(&mut schema);
@@ -83,20 +83,23 @@ impl Schema {
     pub fn charge(&self, node: Node<'_>, budget: &Budget) -> Result<(), OverBudget> {
         let spend = |steps| budget.spend(steps).is_ok();
         self.estimator
-            .is_affordable(View::Node(node), &spend)
+            .is_affordable(JsonView::Node(node), &spend)
             .then_some(())
             .ok_or(OverBudget)
     }
 
     /// Returns all failures, each with an optional message that follows the field name.
     #[must_use]
-    pub fn failures_with_messages<'t>(&self, node: Node<'t>) -> Vec<(Failure<'t>, Option<String>)> {
+    pub fn failures_with_messages<'t>(
+        &self,
+        node: Node<'t>,
+    ) -> Vec<(SchemaFailure<'t>, Option<String>)> {
         if self.matches(node) {
             return Vec::new();
         }
-        let errors = self.validator.iter_errors(View::Node(node));
+        let errors = self.validator.iter_errors(JsonView::Node(node));
         let said = errors.flat_map(|error| {
-            let words = words(error.kind());
+            let words = describe(error.kind());
             let failures = failures_of(node, &error).into_iter();
             failures.map(move |failure| (failure, words.clone()))
         });
@@ -106,16 +109,16 @@ impl Schema {
     /// Returns whether the node is valid.
     #[must_use]
     pub fn matches(&self, node: Node<'_>) -> bool {
-        self.validator.is_valid(View::Node(node))
+        self.validator.is_valid(JsonView::Node(node))
     }
 
     /// Returns all failures.
     #[must_use]
-    pub fn failures<'t>(&self, node: Node<'t>) -> Vec<Failure<'t>> {
+    pub fn failures<'t>(&self, node: Node<'t>) -> Vec<SchemaFailure<'t>> {
         if self.matches(node) {
             return Vec::new();
         }
-        let errors = self.validator.iter_errors(View::Node(node));
+        let errors = self.validator.iter_errors(JsonView::Node(node));
         errors.flat_map(|error| failures_of(node, &error)).collect()
     }
 }
@@ -225,7 +228,7 @@ fn read_as_server(schema: &mut Map<String, Value>) {
 }
 
 /// Returns the message that follows the field name.
-fn words(kind: &ValidationErrorKind) -> Option<String> {
+fn describe(kind: &ValidationErrorKind) -> Option<String> {
     let number = |word: &str, limit: &Value| Some(format!("must be {word} {limit}"));
     match kind {
         ValidationErrorKind::Enum { options } => {
@@ -278,7 +281,10 @@ fn text_of(value: &Value) -> String {
 }
 
 /// One failure, or one for each unwanted property.
-fn failures_of<'t>(root: Node<'t>, error: &jsonschema::ValidationError<'_>) -> Vec<Failure<'t>> {
+fn failures_of<'t>(
+    root: Node<'t>,
+    error: &jsonschema::ValidationError<'_>,
+) -> Vec<SchemaFailure<'t>> {
     let mut node = root;
     for segment in error.instance_path().iter() {
         let child = match segment {
@@ -289,7 +295,7 @@ fn failures_of<'t>(root: Node<'t>, error: &jsonschema::ValidationError<'_>) -> V
         node = child;
     }
     let unwanted = |name: &str| {
-        node.get(name).map(|node| Failure {
+        node.get(name).map(|node| SchemaFailure {
             node,
             why: FailureKind::Forbidden,
         })
@@ -297,7 +303,7 @@ fn failures_of<'t>(root: Node<'t>, error: &jsonschema::ValidationError<'_>) -> V
     match error.kind() {
         ValidationErrorKind::Required { property } => {
             let property = property.as_str().unwrap_or_default().to_owned();
-            vec![Failure {
+            vec![SchemaFailure {
                 node,
                 why: FailureKind::Missing(property),
             }]
@@ -318,17 +324,17 @@ fn failures_of<'t>(root: Node<'t>, error: &jsonschema::ValidationError<'_>) -> V
                 .ends_with("/additionalProperties") =>
         {
             node.entries()
-                .map(|node| Failure {
+                .map(|node| SchemaFailure {
                     node,
                     why: FailureKind::Forbidden,
                 })
                 .collect()
         }
-        ValidationErrorKind::FalseSchema => vec![Failure {
+        ValidationErrorKind::FalseSchema => vec![SchemaFailure {
             node,
             why: FailureKind::Forbidden,
         }],
-        _ => vec![Failure {
+        _ => vec![SchemaFailure {
             node,
             why: FailureKind::Value,
         }],

@@ -17,7 +17,7 @@ use serde_json::Value;
 pub(super) struct Nodes;
 
 impl Json for Nodes {
-    type Node<'a> = View<'a>;
+    type Node<'a> = JsonView<'a>;
     type PreparedKey = Box<str>;
     type StringBuffer = String;
 
@@ -25,20 +25,20 @@ impl Json for Nodes {
         key.into()
     }
 
-    fn with_string_node<T>(_: &mut String, text: &str, f: impl FnOnce(View<'_>) -> T) -> T {
-        f(View::Text(text))
+    fn with_string_node<T>(_: &mut String, text: &str, f: impl FnOnce(JsonView<'_>) -> T) -> T {
+        f(JsonView::Text(text))
     }
 }
 
 /// A node, a key, or a JSON value.
 #[derive(Clone, Copy)]
-pub(super) enum View<'a> {
+pub(super) enum JsonView<'a> {
     Node(Node<'a>),
     Text(&'a str),
     Json(&'a Value),
 }
 
-impl<'a> View<'a> {
+impl<'a> JsonView<'a> {
     fn kind(self) -> Kind {
         match self {
             Self::Node(node) => node.kind(),
@@ -74,7 +74,7 @@ impl<'a> View<'a> {
     }
 }
 
-impl<'a> JsonNode<'a, Nodes> for View<'a> {
+impl<'a> JsonNode<'a, Nodes> for JsonView<'a> {
     type Object = Self;
     type Array = Self;
     type Number = Number;
@@ -214,13 +214,13 @@ impl JsonNumber for Number {
     }
 }
 
-impl<'a> Object<'a, Nodes> for View<'a> {
+impl<'a> Object<'a, Nodes> for JsonView<'a> {
     type Node = Self;
     type MemberName = Cow<'a, str>;
     type MembersIter = Box<dyn Iterator<Item = (Cow<'a, str>, Self)> + 'a>;
 
     fn len(&self) -> usize {
-        View::len(*self)
+        JsonView::len(*self)
     }
 
     fn get(&self, key: &Box<str>) -> Option<Self> {
@@ -247,12 +247,12 @@ impl<'a> Object<'a, Nodes> for View<'a> {
     }
 }
 
-impl<'a> Array<'a, Nodes> for View<'a> {
+impl<'a> Array<'a, Nodes> for JsonView<'a> {
     type Node = Self;
     type ElementsIter = Box<dyn Iterator<Item = Self> + 'a>;
 
     fn len(&self) -> usize {
-        View::len(*self)
+        JsonView::len(*self)
     }
 
     fn elements(&self) -> Self::ElementsIter {

@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::cost::{
     Estimator, Spend, {self},
 };
-use super::nodes::{Nodes, View};
+use super::nodes::{JsonView, Nodes};
 
 /// A compiled schema for values.
 #[derive(Debug)]
@@ -57,13 +57,13 @@ impl ValuesSchema {
     /// References can make validation exponential. `spend` is called with the steps in advance; if it refuses, nothing is checked.
     pub fn violations(&self, values: &Value, spend: &Spend<'_>) -> Vec<(Vec<String>, String)> {
         let validator = self.validator.as_ref().filter(|validator| {
-            self.estimator.is_affordable(View::Json(values), spend)
-                && !validator.is_valid(View::Json(values))
+            self.estimator.is_affordable(JsonView::Json(values), spend)
+                && !validator.is_valid(JsonView::Json(values))
         });
         let mut violations = Vec::new();
         for error in validator
             .into_iter()
-            .flat_map(|validator| validator.iter_errors(View::Json(values)))
+            .flat_map(|validator| validator.iter_errors(JsonView::Json(values)))
         {
             let path: Vec<_> = error
                 .instance_path()

@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use seaworthy_base::span::OriginRole;
 
-use super::field_spec::Configuration;
+use super::field_spec::TransformerConfig;
 use super::load::is_within;
-use super::parse::Dialect;
-use super::resource::Resource;
+use super::parse::YamlVersion;
+use super::resource::BuildResource;
 use super::{Builder, Result, Value};
 
 /// One kustomization file in the chain from the built directory down to a base.
@@ -21,8 +21,8 @@ pub(super) struct Layer<'a> {
 /// The result that a kustomization passes to its parent.
 #[derive(Default)]
 pub(super) struct Accumulation {
-    pub(super) resources: Vec<Resource>,
-    pub(super) configuration: Configuration,
+    pub(super) resources: Vec<BuildResource>,
+    pub(super) configuration: TransformerConfig,
     pub(super) vars: Vec<Value>,
     /// Whether objects might be missing. Then nothing fails because its object is not found.
     pub(super) has_gap: bool,
@@ -96,13 +96,13 @@ impl Builder<'_> {
             layer.directory,
             entry,
             OriginRole::Manifest,
-            Dialect::Object,
+            YamlVersion::Object,
         )?;
         let trail = layer
             .traced_path(&path)
             .map(|path| Rc::from(format!("path: {path}\n")));
         for object in self.objects_of(documents)? {
-            let mut resource = Resource::new(object);
+            let mut resource = BuildResource::new(object);
             resource.trail.extend(trail.clone());
             set.resources.push(resource);
         }

@@ -11,9 +11,9 @@ use seaworthy_base::span::{
 };
 
 use super::accumulate::{Accumulation, Layer, absent_submodules};
-use super::charts::Charts;
-use super::resource::Resource;
-use super::{Build, Error, Note, Options, Result, Value, emit};
+use super::charts::ChartGenerators;
+use super::resource::BuildResource;
+use super::{Build, BuildOptions, Error, Note, Result, Value, emit};
 
 /// Limits time and memory on hostile input. One unit is about one comparison, or one byte that is kept.
 const WORK_LIMIT: usize = 400_000_000;
@@ -27,7 +27,7 @@ pub(super) const DEPTH_LIMIT: usize = 150;
 /// One build in progress. It owns the origins of all values that it returns.
 pub struct Builder<'f> {
     pub(super) files: &'f dyn ProjectFiles,
-    pub(super) options: Options,
+    pub(super) options: BuildOptions,
     pub(super) output: RenderedText,
     sources: FxHashMap<Arc<str>, SourceId>,
     pub(super) notes: Vec<Note>,
@@ -42,7 +42,7 @@ pub struct Builder<'f> {
     /// The lists that have a schema in a comment.
     pub(super) commented_merge_keys: FxHashMap<OriginId, Rc<str>>,
     pub(super) absent_submodules: Vec<String>,
-    pub(super) charts: Charts,
+    pub(super) charts: ChartGenerators,
     work: usize,
     /// The steps that `budget` was charged for.
     steps: usize,
@@ -52,7 +52,7 @@ pub struct Builder<'f> {
 impl<'f> Builder<'f> {
     /// Starts a build that reads from `files`.
     #[must_use]
-    pub fn new(files: &'f dyn ProjectFiles, options: Options) -> Self {
+    pub fn new(files: &'f dyn ProjectFiles, options: BuildOptions) -> Self {
         Self {
             files,
             options,
@@ -66,7 +66,7 @@ impl<'f> Builder<'f> {
             openapi: None,
             commented_merge_keys: FxHashMap::default(),
             absent_submodules: Vec::new(),
-            charts: Charts::default(),
+            charts: ChartGenerators::default(),
             work: 0,
             steps: 0,
             budget: None,
@@ -99,7 +99,7 @@ impl<'f> Builder<'f> {
             resources: self
                 .objects_of(objects)?
                 .into_iter()
-                .map(Resource::new)
+                .map(BuildResource::new)
                 .collect(),
             has_gap: !self.output.gaps.is_empty(),
             ..Accumulation::default()

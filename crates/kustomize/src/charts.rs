@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::{mem, slice};
 
 use super::accumulate::{Accumulation, Layer};
-use super::resource::{Id, Resource};
+use super::resource::{BuildResource, ResourceId};
 use super::{Builder, Result, Value};
 
 /// A chart that a kustomization asks for.
@@ -17,7 +17,7 @@ pub struct ChartRequest {
 }
 
 #[derive(Default)]
-pub(super) struct Charts {
+pub(super) struct ChartGenerators {
     requests: Vec<ChartRequest>,
     outputs: VecDeque<Option<Vec<Value>>>,
 }
@@ -57,12 +57,12 @@ impl Builder<'_> {
         let output = output.flatten();
         set.has_gap |= output.is_none() || !self.output.gaps.is_empty();
         for object in self.objects_of(output.unwrap_or_default())? {
-            let mut resource = Resource::new(object);
+            let mut resource = BuildResource::new(object);
             resource.is_from_chart = true;
             resource.metadata_map("annotations", entry.origin);
-            let generator = Id {
+            let generator = ResourceId {
                 kind: "HelmChartInflationGenerator",
-                ..Id::default()
+                ..ResourceId::default()
             };
             self.extend_trails(
                 layer,

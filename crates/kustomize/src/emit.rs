@@ -6,10 +6,10 @@ use rustc_hash::FxHashMap;
 use seaworthy_base::span::{Location, OriginId, RenderedText, Span};
 use seaworthy_yaml::Scalar;
 use seaworthy_yaml::write::{
-    Style, compare_keys, style_of, timestamp, {self},
+    QuoteStyle, compare_keys, style_of, timestamp, {self},
 };
 
-use super::{Data, Entry, Removal, ScalarKind, Value};
+use super::{MappingEntry, Removal, ScalarKind, Value, ValueContent};
 
 /// Longer keys are written after `? `.
 const KEY_LENGTH: usize = 128;
@@ -21,7 +21,7 @@ pub(super) type RemovedKeys = FxHashMap<OriginId, Vec<(String, Location)>>;
 /// Whether kustomize writes this string without quotes.
 #[must_use]
 pub fn is_plain(text: &str) -> bool {
-    style_of(text) == Style::Plain
+    style_of(text) == QuoteStyle::Plain
 }
 
 /// Appends the objects to `output`, and returns where the removed keys would be.
@@ -65,12 +65,12 @@ pub(super) fn embedded_yaml(value: &Value) -> String {
 #[must_use]
 pub fn to_json(value: &Value) -> serde_json::Value {
     match &value.data {
-        Data::List(items) => items.iter().map(to_json).collect(),
-        Data::Map(entries) => entries
+        ValueContent::List(items) => items.iter().map(to_json).collect(),
+        ValueContent::Map(entries) => entries
             .iter()
             .map(|entry| (&*entry.key, to_json(&entry.value)))
             .collect(),
-        Data::Scalar(_) => resolve(value).into(),
+        ValueContent::Scalar(_) => resolve(value).into(),
     }
 }
 
@@ -95,7 +95,7 @@ fn resolve(value: &Value) -> Scalar<'_> {
     if value.is_string() {
         return Scalar::Str(text.into());
     }
-    timestamp(text).map_or_else(|| Scalar::of_plain(text), |time| Scalar::Str(time.into()))
+    timestamp(text).map_or_else(|| Scalar::from_plain(text), |time| Scalar::Str(time.into()))
 }
 
 struct Writer<'w> {
@@ -129,9 +129,9 @@ impl Writer<'_> {
         let start = self.output.text.len();
         self.mark(None);
         match &value.data {
-            Data::List(items) if items.is_empty() => self.push("[]"),
-            Data::Map(entries) if entries.is_empty() => self.push("{}"),
-            Data::List(items) => {
+            ValueContent::List(items) if items.is_empty() => self.push("[]"),
+            ValueContent::Map(entries) if entries.is_empty() => self.push("{}"),
+            ValueContent::List(items) => {
                 for (index, item) in items.iter().enumerate() {
                     if index > 0 {
                         self.new_line(indent);
@@ -143,14 +143,14 @@ impl Writer<'_> {
                     self.value(item, indent + 2);
                 }
             }
-            Data::Map(entries) => self.entries(entries, indent),
-            Data::Scalar(scalar) => match resolve(value) {
+            ValueContent::Map(entries) => self.entries(entries, indent),
+            ValueContent::Scalar(scalar) => match resolve(value) {
                 Scalar::Str(text) => {
                     let keeps_quotes = self.is_embedded
                         && scalar.kind == ScalarKind::Quoted
                         && !text.contains('\n');
                     let style = if keeps_quotes {
-                        Style::Double
+                        QuoteStyle::Double
                     } else {
                         style_of(&text)
                     };
@@ -176,12 +176,12 @@ impl Writer<'_> {
         }
     }
 
-    fn entries(&mut self, entries: &[Entry], indent: usize) {
-        let mut entries: Vec<&Entry> = entries.iter().collect();
+    fn entries(&mut self, entries: &[MappingEntry], indent: usize) {
+        let mut entries: Vec<&MappingEntry> = entries.iter().collect();
         if !self.is_embedded {
             entries.sort_by(|one, other| compare_keys(&one.key, &other.key));
         }
-        for (index, Entry { key, origin, value }) in entries.into_iter().enumerate() {
+        for (index, MappingEntry { key, origin, value }) in entries.into_iter().enumerate() {
             if index > 0 {
                 self.new_line(indent);
             }
@@ -192,7 +192,11 @@ impl Writer<'_> {
                 self.is_embedded && !key.is_empty() && key.chars().all(char::is_alphanumeric);
             self.string(
                 key,
-                if is_word { Style::Plain } else { style_of(key) },
+                if is_word {
+                    QuoteStyle::Plain
+                } else {
+                    style_of(key)
+                },
                 is_long.then_some(indent + 2),
             );
             self.mark(Some(*origin));
@@ -215,10 +219,10 @@ impl Writer<'_> {
     }
 
     /// Writes a string, on one line if there is no `indent`.
-    fn string(&mut self, text: &str, style: Style, indent: Option<usize>) {
+    fn string(&mut self, text: &str, style: QuoteStyle, indent: Option<usize>) {
         match style {
-            Style::Literal => return self.literal(text, indent.unwrap_or_default()),
-            Style::Plain if !text.contains(' ') => return self.push(text),
+            QuoteStyle::Literal => return self.literal(text, indent.unwrap_or_default()),
+            QuoteStyle::Plain if !text.contains(' ') => return self.push(text),
             _ => self.push(style.quote()),
         }
         let mut escape = style.escaper(

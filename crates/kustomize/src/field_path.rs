@@ -3,7 +3,7 @@
 use seaworthy_base::span::OriginRole;
 
 use super::field_spec::Visitor;
-use super::parse::Dialect;
+use super::parse::YamlVersion;
 use super::{Builder, Result, Value, emit};
 
 /// Splits at each `separator` that does not follow a backslash.
@@ -154,7 +154,7 @@ impl<'f> Builder<'f> {
         blank: Option<&Value>,
         visit: &mut Visitor<'_, 'f>,
     ) -> Result {
-        let documents = self.parse_inline(string, OriginRole::Manifest, Dialect::Object)?;
+        let documents = self.parse_inline(string, OriginRole::Manifest, YamlVersion::Object)?;
         let Some(mut content) = documents
             .into_iter()
             .next()

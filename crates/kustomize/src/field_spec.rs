@@ -2,8 +2,8 @@
 
 use super::accumulate::Layer;
 use super::fields::{CONFIGURATION, Strictness};
-use super::resource::Id;
-use super::{Builder, Data, Result, Value, field_path, tables};
+use super::resource::ResourceId;
+use super::{Builder, Result, Value, ValueContent, field_path, tables};
 
 /// A group, version and kind. An empty part matches anything.
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -21,7 +21,7 @@ pub(super) struct FieldSpec {
 
 /// The field specs that `configurations` and `crds` add to the built-in tables, each with the name of its table.
 #[derive(Default)]
-pub(super) struct Configuration(Vec<(String, FieldSpec)>);
+pub(super) struct TransformerConfig(Vec<(String, FieldSpec)>);
 
 /// The action of a transformer on one field.
 pub(super) type Visitor<'v, 'f> = dyn FnMut(&mut Builder<'f>, &mut Value) -> Result + 'v;
@@ -39,13 +39,13 @@ impl Gvk {
         )
     }
 
-    pub(super) fn id(&self) -> Id<'_> {
+    pub(super) fn id(&self) -> ResourceId<'_> {
         let [group, version, kind] = &self.0;
-        Id {
+        ResourceId {
             group,
             version,
             kind,
-            ..Id::default()
+            ..ResourceId::default()
         }
     }
 }
@@ -65,12 +65,12 @@ impl FieldSpec {
         entries.iter().map(spec).collect()
     }
 
-    pub(super) fn selects(&self, id: Id<'_>) -> bool {
+    pub(super) fn selects(&self, id: ResourceId<'_>) -> bool {
         self.gvk.id().selects(id)
     }
 }
 
-impl Configuration {
+impl TransformerConfig {
     /// The built-in specs of a table, then the configured ones.
     pub(super) fn table(&self, name: &str) -> Vec<&FieldSpec> {
         let own = self
@@ -86,7 +86,7 @@ impl<'f> Builder<'f> {
     pub(super) fn load_configurations(
         &mut self,
         layer: &Layer<'_>,
-        into: &mut Configuration,
+        into: &mut TransformerConfig,
     ) -> Result {
         for entry in layer.file.items_of("configurations") {
             let mut file = self.load_config(layer.directory, entry)?;
@@ -107,7 +107,7 @@ impl<'f> Builder<'f> {
                 let specs = FieldSpec::list(table.value.items());
                 added.extend(specs.into_iter().map(|spec| (table.key.to_string(), spec)));
             }
-            self.merge_configuration(into, Configuration(added), entry)?;
+            self.merge_configuration(into, TransformerConfig(added), entry)?;
         }
         for entry in layer.file.items_of("crds") {
             let types = self.load_config(layer.directory, entry)?;
@@ -118,7 +118,7 @@ impl<'f> Builder<'f> {
                 );
                 return Err(error.help("list a CustomResourceDefinition under `resources`"));
             }
-            let mut added = Configuration::default();
+            let mut added = TransformerConfig::default();
             for root in types.entries() {
                 let has = |key| {
                     properties(&root.value)
@@ -145,7 +145,7 @@ impl<'f> Builder<'f> {
         types: &Value,
         definition: &Value,
         parent: &FieldSpec,
-        into: &mut Configuration,
+        into: &mut TransformerConfig,
     ) -> Result {
         self.check_depth(parent.path.len(), definition.origin)?;
         for entry in properties(definition) {
@@ -185,8 +185,8 @@ impl<'f> Builder<'f> {
 
     pub(super) fn merge_configuration(
         &mut self,
-        into: &mut Configuration,
-        added: Configuration,
+        into: &mut TransformerConfig,
+        added: TransformerConfig,
         at: &Value,
     ) -> Result {
         for (table, spec) in added.0 {
@@ -229,7 +229,7 @@ impl<'f> Builder<'f> {
         visit: &mut Visitor<'_, 'f>,
     ) -> Result {
         self.spend(specs.len(), object.origin)?;
-        let id = Id::of(object);
+        let id = ResourceId::of(object);
         let specs: Vec<_> = specs.iter().filter(|spec| spec.selects(id)).collect();
         for spec in specs {
             self.visit_path(object, &spec.path, blank.filter(|_| spec.create), visit)?;
@@ -250,22 +250,24 @@ impl<'f> Builder<'f> {
             return visit(self, value);
         };
         match &mut value.data {
-            Data::List(items) => {
+            ValueContent::List(items) => {
                 return items
                     .iter_mut()
                     .try_for_each(|item| self.visit_path(item, path, blank, visit));
             }
-            Data::Scalar(_) => return self.expect(value.is_null(), value, "a mapping or a list"),
-            Data::Map(_) if step.is_empty() => {
+            ValueContent::Scalar(_) => {
+                return self.expect(value.is_null(), value, "a mapping or a list");
+            }
+            ValueContent::Map(_) if step.is_empty() => {
                 return self.fail(value, "a field spec for this object has an empty `path`");
             }
-            Data::Map(_) => {}
+            ValueContent::Map(_) => {}
         }
         let field = match (step.strip_suffix("[]"), blank) {
             (Some(key), _) => {
                 let mut list = value.get_mut(key);
                 if let Some(list) = list.as_mut().filter(|list| list.is_null()) {
-                    list.data = Data::List(Vec::new());
+                    list.data = ValueContent::List(Vec::new());
                 }
                 list
             }
@@ -277,7 +279,7 @@ impl<'f> Builder<'f> {
     }
 }
 
-fn properties(definition: &Value) -> &[super::Entry] {
+fn properties(definition: &Value) -> &[super::MappingEntry] {
     let schema = definition.get("Schema").or(definition.get("schema"));
     schema.map_or(&[], |schema| schema.entries_of("properties"))
 }

@@ -1,7 +1,7 @@
 //! The fields of a kustomization file and their types. Names match in any case, as in Go's JSON decoder.
 
-use super::{Builder, Data, Result, Value};
-use Shape::{Any, Boolean, Integer, List, Record, Text, TextMap};
+use super::{Builder, Result, Value, ValueContent};
+use FieldShape::{Any, Boolean, Integer, List, Record, Text, TextMap};
 
 /// Whether a kustomization can have this top-level field.
 #[must_use]
@@ -10,95 +10,96 @@ pub fn is_field(key: &str) -> bool {
 }
 
 #[derive(Clone, Copy)]
-pub(super) enum Shape {
+pub(super) enum FieldShape {
     Any,
     Text,
     Boolean,
     Integer,
     TextMap,
-    List(&'static Shape),
+    List(&'static FieldShape),
     /// Each row lists the fields of one shape, with spaces between them.
-    Record(&'static [(&'static str, Shape)]),
+    Record(&'static [(&'static str, FieldShape)]),
 }
 
-const TEXTS: Shape = List(&Text);
-const SELECTOR: Shape = Record(&[(
+const TEXTS: FieldShape = List(&Text);
+const SELECTOR: FieldShape = Record(&[(
     "group version kind name namespace labelSelector annotationSelector",
     Text,
 )]);
-const FIELD_SPECS: Shape = List(&Record(&[
+const FIELD_SPECS: FieldShape = List(&Record(&[
     ("group version kind path", Text),
     ("create", Boolean),
 ]));
-const IMAGE: Shape = Record(&[("name newName newTag tagSuffix digest", Text)]);
-const REPLICA: Shape = Record(&[("name", Text), ("count", Integer)]);
-const GENERATOR_OPTIONS: Shape = Record(&[
+const IMAGE: FieldShape = Record(&[("name newName newTag tagSuffix digest", Text)]);
+const REPLICA: FieldShape = Record(&[("name", Text), ("count", Integer)]);
+const GENERATOR_OPTIONS: FieldShape = Record(&[
     ("labels annotations", TextMap),
     ("disableNameSuffixHash immutable", Boolean),
 ]);
-const CONFIG_MAP: Shape = Record(&[
+const CONFIG_MAP: FieldShape = Record(&[
     ("name namespace behavior env", Text),
     ("literals files envs", TEXTS),
     ("options", GENERATOR_OPTIONS),
 ]);
-const SECRET: Shape = Record(&[
+const SECRET: FieldShape = Record(&[
     ("name namespace behavior env type", Text),
     ("literals files envs", TEXTS),
     ("options", GENERATOR_OPTIONS),
 ]);
-const PATCH_OPTIONS: Shape = Record(&[("allowNameChange allowKindChange", Boolean)]);
-const PATCH: Shape = Record(&[
+const PATCH_OPTIONS: FieldShape = Record(&[("allowNameChange allowKindChange", Boolean)]);
+const PATCH: FieldShape = Record(&[
     ("path patch", Text),
     ("target", SELECTOR),
     ("options", PATCH_OPTIONS),
 ]);
-const LABELS: Shape = Record(&[
+const LABELS: FieldShape = Record(&[
     ("pairs", TextMap),
     ("includeSelectors includeTemplates", Boolean),
     ("fields", FIELD_SPECS),
 ]);
-const FIELD_OPTIONS: Shape = Record(&[
+const FIELD_OPTIONS: FieldShape = Record(&[
     ("delimiter encoding", Text),
     ("index", Integer),
     ("create", Boolean),
 ]);
-const SOURCE: Shape = Record(&[
+const SOURCE: FieldShape = Record(&[
     ("group version kind name namespace fieldPath", Text),
     ("options", FIELD_OPTIONS),
 ]);
-const TARGET: Shape = Record(&[
+const TARGET: FieldShape = Record(&[
     ("select", SELECTOR),
     ("reject", List(&SELECTOR)),
     ("fieldPaths", TEXTS),
     ("options", FIELD_OPTIONS),
 ]);
-pub(super) const REPLACEMENT: Shape = Record(&[
+pub(super) const REPLACEMENT: FieldShape = Record(&[
     ("path sourceValue", Text),
     ("source", SOURCE),
     ("targets", List(&TARGET)),
 ]);
-const OBJECT_REFERENCE: Shape = Record(&[("apiVersion group version kind name namespace", Text)]);
-const VAR: Shape = Record(&[
+const OBJECT_REFERENCE: FieldShape =
+    Record(&[("apiVersion group version kind name namespace", Text)]);
+const VAR: FieldShape = Record(&[
     ("name", Text),
     ("objref", OBJECT_REFERENCE),
     ("fieldref", Record(&[("fieldPath", Text)])),
 ]);
-const METADATA: Shape = Record(&[("name namespace", Text), ("labels annotations", TextMap)]);
-const SORT_OPTIONS: Shape = Record(&[
+const METADATA: FieldShape = Record(&[("name namespace", Text), ("labels annotations", TextMap)]);
+const SORT_OPTIONS: FieldShape = Record(&[
     ("order", Text),
     (
         "legacySortOptions",
         Record(&[("orderFirst orderLast", TEXTS)]),
     ),
 ]);
-const HELM_CHART: Shape = Record(&[
+const HELM_CHART: FieldShape = Record(&[
     ("name version repo releaseName namespace", Text),
     ("valuesFile valuesMerge kubeVersion nameTemplate", Text),
     ("additionalValuesFiles apiVersions", TEXTS),
     ("includeCRDs skipHooks skipTests debug devel", Boolean),
     ("valuesInline", Any),
 ]);
-const KUSTOMIZATION: Shape = Record(&[
+const KUSTOMIZATION: FieldShape = Record(&[
     ("apiVersion kind namePrefix nameSuffix namespace", Text),
     ("resources bases components crds configurations", TEXTS),
     ("generators transformers validators", TEXTS),
@@ -119,16 +120,17 @@ const KUSTOMIZATION: Shape = Record(&[
     ("helmCharts", List(&HELM_CHART)),
     ("helmChartInflationGenerator", List(&Any)),
 ]);
-const NAME_REFERENCE: Shape = Record(&[("group version kind", Text), ("fieldSpecs", FIELD_SPECS)]);
+const NAME_REFERENCE: FieldShape =
+    Record(&[("group version kind", Text), ("fieldSpecs", FIELD_SPECS)]);
 /// A file of `configurations`.
-pub(super) const CONFIGURATION: Shape = Record(&[
+pub(super) const CONFIGURATION: FieldShape = Record(&[
     ("namePrefix nameSuffix namespace varReference", FIELD_SPECS),
     ("commonLabels labels templateLabels", FIELD_SPECS),
     ("commonAnnotations images replicas", FIELD_SPECS),
     ("nameReference", List(&NAME_REFERENCE)),
 ]);
 /// The fields of all built-in generators and transformers.
-pub(super) const PLUGIN: Shape = Record(&[
+pub(super) const PLUGIN: FieldShape = Record(&[
     ("path patch patches jsonOp prefix suffix", Text),
     ("paths literals files envs", TEXTS),
     ("labels annotations", TextMap),
@@ -217,7 +219,7 @@ impl Builder<'_> {
     pub(super) fn check_shape(
         &self,
         value: &mut Value,
-        shape: Shape,
+        shape: FieldShape,
         strictness: Strictness,
     ) -> Result {
         match shape {
@@ -254,7 +256,7 @@ impl Builder<'_> {
                 })
             }
             Record(_) => {
-                let Data::Map(entries) = &mut value.data else {
+                let ValueContent::Map(entries) = &mut value.data else {
                     return self.expect(false, value, "a mapping");
                 };
                 for entry in entries {
@@ -275,7 +277,7 @@ impl Builder<'_> {
     }
 }
 
-fn fields(shape: Shape) -> impl Iterator<Item = (&'static str, Shape)> {
+fn fields(shape: FieldShape) -> impl Iterator<Item = (&'static str, FieldShape)> {
     let rows = if let Record(rows) = shape { rows } else { &[] };
     rows.iter()
         .flat_map(|&(names, shape)| names.split(' ').map(move |name| (name, shape)))

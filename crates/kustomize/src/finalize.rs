@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 
 use super::accumulate::Accumulation;
 use super::generate::add_hashes;
-use super::resource::Resource;
+use super::resource::BuildResource;
 use super::{Builder, Result, Value, tables};
 
 const ORIGIN: &str = "config.kubernetes.io/origin";
@@ -56,7 +56,7 @@ impl Builder<'_> {
         }
     }
 
-    fn sort(&self, options: Option<&Value>, resources: &mut [Resource]) -> Result {
+    fn sort(&self, options: Option<&Value>, resources: &mut [BuildResource]) -> Result {
         let lists = options.and_then(|options| options.get("legacySortOptions"));
         match (
             options.map(|options| options.get("order").unwrap_or(options)),
@@ -107,12 +107,14 @@ impl Builder<'_> {
 }
 
 /// Removes the annotations that kustomize reserves for itself, and adds what `buildMetadata` asks for.
-fn set_build_metadata(resource: &mut Resource, options: &[Value]) {
+fn set_build_metadata(resource: &mut BuildResource, options: &[Value]) {
     let annotations = resource
         .value
         .get_mut("metadata")
         .and_then(|metadata| metadata.get_mut("annotations"));
-    if let Some(super::Data::Map(entries)) = annotations.map(|annotations| &mut annotations.data) {
+    if let Some(super::ValueContent::Map(entries)) =
+        annotations.map(|annotations| &mut annotations.data)
+    {
         entries.retain(|entry| {
             let name = entry
                 .key

@@ -10,11 +10,11 @@ use sha2::{Digest, Sha256};
 
 use super::accumulate::{Accumulation, Layer};
 use super::builder::VALUE_WORK;
-use super::resource::{Id, Resource};
-use super::{Builder, Data, Entry, Result, Value, emit};
+use super::resource::{BuildResource, ResourceId};
+use super::{Builder, MappingEntry, Result, Value, ValueContent, emit};
 
 /// One key of the generated object.
-struct Pair {
+struct GeneratedKey {
     key: String,
     key_origin: OriginId,
     content: Vec<u8>,
@@ -33,7 +33,7 @@ impl Builder<'_> {
                 self.extend_trails(
                     layer,
                     layer.file.origin,
-                    Id::of_kind(kind),
+                    ResourceId::from_kind(kind),
                     slice::from_mut(&mut resource),
                 )?;
                 self.absorb(resource, entry.text_of("behavior"), set)?;
@@ -54,7 +54,7 @@ impl Builder<'_> {
         generator: &str,
         entry: &Value,
         defaults: Option<&Value>,
-    ) -> Result<Resource> {
+    ) -> Result<BuildResource> {
         let kind = generator.trim_end_matches("Generator");
         let holder = |key| {
             entry
@@ -77,7 +77,7 @@ impl Builder<'_> {
                 Ok(text) => (&mut data, text.to_owned()),
                 Err(_) => (&mut binary, wrapped_base64(&pair.content)),
             };
-            entries.push(Entry {
+            entries.push(MappingEntry {
                 key: pair.key.into(),
                 origin: pair.key_origin,
                 value: Value::string(text, pair.origin),
@@ -88,7 +88,7 @@ impl Builder<'_> {
                 resource.value.set(
                     key,
                     Value {
-                        data: Data::Map(entries),
+                        data: ValueContent::Map(entries),
                         origin: name.origin,
                     },
                 );
@@ -119,7 +119,7 @@ impl Builder<'_> {
     }
 
     /// Adds the `labels` and `annotations` of `from`.
-    fn add_metadata(&mut self, resource: &mut Resource, from: &Value) -> Result {
+    fn add_metadata(&mut self, resource: &mut BuildResource, from: &Value) -> Result {
         for pairs in ["labels", "annotations"]
             .iter()
             .filter_map(|key| from.entry(key))
@@ -136,7 +136,7 @@ impl Builder<'_> {
     /// Adds a generated object, or merges it into the one with its name, or replaces that one.
     pub(super) fn absorb(
         &mut self,
-        mut new: Resource,
+        mut new: BuildResource,
         behavior: &str,
         set: &mut Accumulation,
     ) -> Result {
@@ -159,7 +159,7 @@ impl Builder<'_> {
             self.add_metadata(old, metadata)?;
         }
         if let Some(mut metadata) = old.value.entry("metadata").cloned() {
-            if let Data::Map(entries) = &mut metadata.value.data {
+            if let ValueContent::Map(entries) = &mut metadata.value.data {
                 entries.retain(|entry| {
                     matches!(&*entry.key, "name" | "namespace" | "labels" | "annotations")
                 });
@@ -191,7 +191,7 @@ impl Builder<'_> {
         Ok(())
     }
 
-    fn load_pairs(&mut self, layer: &Layer<'_>, entry: &Value) -> Result<Vec<Pair>> {
+    fn load_pairs(&mut self, layer: &Layer<'_>, entry: &Value) -> Result<Vec<GeneratedKey>> {
         let mut pairs = Vec::new();
         for file in entry.items_of("envs").iter().chain(entry.non_empty("env")) {
             self.load_env_file(layer, file, &mut pairs)?;
@@ -208,7 +208,7 @@ impl Builder<'_> {
                 .iter()
                 .find_map(|&quote| value.strip_prefix(quote)?.strip_suffix(quote));
             let [key_origin, origin] = self.split_origin(self.location(literal.origin), key, value);
-            pairs.push(Pair {
+            pairs.push(GeneratedKey {
                 key: key.to_owned(),
                 key_origin,
                 content: unquoted.unwrap_or(value).into(),
@@ -235,7 +235,7 @@ impl Builder<'_> {
                     origin = self.chain(whole, origin);
                 }
             }
-            pairs.push(Pair {
+            pairs.push(GeneratedKey {
                 key: key.to_owned(),
                 key_origin: file.origin,
                 content,
@@ -245,7 +245,12 @@ impl Builder<'_> {
         Ok(pairs)
     }
 
-    fn load_env_file(&mut self, layer: &Layer<'_>, file: &Value, pairs: &mut Vec<Pair>) -> Result {
+    fn load_env_file(
+        &mut self,
+        layer: &Layer<'_>,
+        file: &Value,
+        pairs: &mut Vec<GeneratedKey>,
+    ) -> Result {
         let Some(path) = self.resolve_file(layer.directory, file)? else {
             return Ok(());
         };
@@ -267,7 +272,7 @@ impl Builder<'_> {
                     span: Span::new(start, start + line.len()),
                 };
                 let [key_origin, origin] = self.split_origin(location, key, value);
-                pairs.push(Pair {
+                pairs.push(GeneratedKey {
                     key: key.to_owned(),
                     key_origin,
                     content: value.into(),
@@ -294,7 +299,7 @@ impl Builder<'_> {
 }
 
 /// An object of the core group with nothing but its identity.
-pub(super) fn new_object(kind: &str, name: &Value, namespace: Option<&Value>) -> Resource {
+pub(super) fn new_object(kind: &str, name: &Value, namespace: Option<&Value>) -> BuildResource {
     let mut metadata = Value::map(name.origin);
     metadata.set("name", name.clone());
     if let Some(namespace) = namespace {
@@ -304,11 +309,11 @@ pub(super) fn new_object(kind: &str, name: &Value, namespace: Option<&Value>) ->
     object.set("apiVersion", Value::string("v1", name.origin));
     object.set("kind", Value::string(kind, name.origin));
     object.set("metadata", metadata);
-    Resource::new(object)
+    BuildResource::new(object)
 }
 
 /// Appends the hash of its content to the name of each generated object.
-pub(super) fn add_hashes(resources: &mut [Resource]) {
+pub(super) fn add_hashes(resources: &mut [BuildResource]) {
     for resource in resources.iter_mut().filter(|resource| resource.needs_hash) {
         resource.record_id();
         let hash = hash(&resource.value);

@@ -5,7 +5,7 @@ use seaworthy_base::value::path::base_name;
 
 use super::accumulate::{Accumulation, Layer};
 use super::field_spec::{FieldSpec, Visitor};
-use super::select::Matcher;
+use super::select::NamePattern;
 use super::{Builder, Result, Value};
 
 const TAG_AND_DIGEST: &str = "(:[a-zA-Z0-9_.{}-]*)?(@sha256:[a-zA-Z0-9_.{}-]*)?$";
@@ -95,8 +95,8 @@ impl<'f> Builder<'f> {
     }
 }
 
-fn matches(matcher: &Matcher, image: &str) -> bool {
-    let Matcher::Literal(name) = matcher else {
+fn matches(matcher: &NamePattern, image: &str) -> bool {
+    let NamePattern::Literal(name) = matcher else {
         return matcher.matches(image);
     };
     image

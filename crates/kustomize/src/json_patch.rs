@@ -1,11 +1,11 @@
 //! JSON patches (RFC 6902) with the leniencies of kustomize: `replace` adds a missing key, and negative indices count from the end.
 
-use super::{Builder, Data, Entry, Result, ScalarKind, Value, emit};
+use super::{Builder, MappingEntry, Result, ScalarKind, Value, ValueContent, emit};
 
 impl Builder<'_> {
     pub(super) fn apply_json_patch(&mut self, object: &mut Value, operations: &Value) -> Result {
         self.check_writable(object)?;
-        let name = super::resource::Id::of(object).to_string();
+        let name = super::resource::ResourceId::of(object).to_string();
         for operation in operations.items() {
             self.apply_operation(object, operation, &name)?;
         }
@@ -71,7 +71,7 @@ impl Builder<'_> {
 
     fn take(&mut self, object: &mut Value, pointer: &Value) -> Option<Value> {
         let (parent, key) = parent_of(object, pointer.text())?;
-        if let Data::List(items) = &mut parent.data {
+        if let ValueContent::List(items) = &mut parent.data {
             return Some(items.remove(index(&key, items.len())?));
         }
         self.record_removal(parent.origin, &key, pointer.origin);
@@ -92,10 +92,10 @@ impl Builder<'_> {
             value.origin = self.chain(value.origin, old.origin);
         }
         match &mut parent.data {
-            Data::List(_) if replaces => *child(parent, &key)? = value,
-            Data::List(items) if key == "-" => items.push(value),
-            Data::List(items) => items.insert(index(&key, items.len() + 1)?, value),
-            _ => parent.insert(Entry {
+            ValueContent::List(_) if replaces => *child(parent, &key)? = value,
+            ValueContent::List(items) if key == "-" => items.push(value),
+            ValueContent::List(items) => items.insert(index(&key, items.len() + 1)?, value),
+            _ => parent.insert(MappingEntry {
                 key: key.into(),
                 origin: pointer.origin,
                 value,
@@ -148,8 +148,11 @@ fn index(token: &str, length: usize) -> Option<usize> {
 /// Returns the number of values.
 fn round_trip(value: &mut Value) -> usize {
     const EXACT: u64 = 1 << 53;
-    if let Data::Scalar(scalar) = &mut value.data {
-        match (scalar.kind, seaworthy_yaml::Scalar::of_plain(&scalar.text)) {
+    if let ValueContent::Scalar(scalar) = &mut value.data {
+        match (
+            scalar.kind,
+            seaworthy_yaml::Scalar::from_plain(&scalar.text),
+        ) {
             (ScalarKind::Null, _) => scalar.text = "null".into(),
             (ScalarKind::Typed, seaworthy_yaml::Scalar::Int(number))
                 if number.unsigned_abs() > EXACT =>

@@ -38,7 +38,7 @@ pub use builder::Builder;
 pub use charts::ChartRequest;
 pub use emit::{is_plain, to_json};
 pub use fields::is_field;
-pub use value::{Data, Entry, Scalar, ScalarKind, Value};
+pub use value::{MappingEntry, ScalarKind, SpelledScalar, Value, ValueContent};
 
 /// Ends the reason of the gap for a file such as `.env`.
 pub const NOT_IN_GIT: &str = "is not read, because Git ignores it";
@@ -48,7 +48,7 @@ pub const FILE_NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "K
 
 /// Builds the kustomization in `directory`.
 #[must_use]
-pub fn build(files: &dyn ProjectFiles, directory: &str, options: Options) -> Build {
+pub fn build(files: &dyn ProjectFiles, directory: &str, options: BuildOptions) -> Build {
     let mut builder = Builder::new(files, options);
     let objects = builder.read_kustomization(directory).and_then(|file| {
         let missing = || Error::unplaced(format!("`{directory}` has no `kustomization.yaml`"));
@@ -59,7 +59,7 @@ pub fn build(files: &dyn ProjectFiles, directory: &str, options: Options) -> Bui
 
 /// The flags of a build. The default is `kustomize build` without flags.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Options {
+pub struct BuildOptions {
     /// Allows files outside the directory of the kustomization that lists them (`LoadRestrictionsNone`).
     pub load_anywhere: bool,
     /// Keeps objects in the order of their files unless `sortOptions` is set, as Flux does.

@@ -7,8 +7,8 @@ use seaworthy_base::span::{Location, OriginId, OriginRole, Span};
 use seaworthy_base::value::path::{base_name, join};
 
 use super::builder::VALUE_WORK;
-use super::parse::Dialect;
-use super::{Builder, Data, Error, FILE_NAMES, NOT_IN_GIT, Result, Value};
+use super::parse::YamlVersion;
+use super::{Builder, Error, FILE_NAMES, NOT_IN_GIT, Result, Value, ValueContent};
 
 impl Builder<'_> {
     /// Reads the kustomization file of a directory without checking its fields; `None` if there is none.
@@ -41,7 +41,8 @@ impl Builder<'_> {
             );
             return Err(self.error(start, message).help("remove one of them"));
         }
-        let documents = self.read_yaml(&path, Some(start), OriginRole::Option, Dialect::Config)?;
+        let documents =
+            self.read_yaml(&path, Some(start), OriginRole::Option, YamlVersion::Config)?;
         Ok(documents.into_iter().next().or(Some(Value::map(start))))
     }
 
@@ -51,7 +52,7 @@ impl Builder<'_> {
     ///
     /// If the file cannot be read or is not YAML.
     pub fn read_documents(&mut self, path: &str) -> Result<Vec<Value>> {
-        self.read_yaml(path, None, OriginRole::Manifest, Dialect::Config)
+        self.read_yaml(path, None, OriginRole::Manifest, YamlVersion::Config)
     }
 
     /// The path in the project that an entry of the kustomization in `directory` names; `None` after recording a gap.
@@ -104,7 +105,7 @@ impl Builder<'_> {
         directory: &str,
         entry: &Value,
         role: OriginRole,
-        dialect: Dialect,
+        dialect: YamlVersion,
     ) -> Result<Vec<Value>> {
         match self.resolve_file(directory, entry)? {
             Some(path) => self.read_yaml(&path, Some(entry.origin), role, dialect),
@@ -114,7 +115,7 @@ impl Builder<'_> {
 
     /// The first document of a file of options.
     pub(super) fn load_config(&mut self, directory: &str, entry: &Value) -> Result<Value> {
-        let documents = self.load(directory, entry, OriginRole::Option, Dialect::Config)?;
+        let documents = self.load(directory, entry, OriginRole::Option, YamlVersion::Config)?;
         Ok(documents
             .into_iter()
             .next()
@@ -149,7 +150,7 @@ impl Builder<'_> {
         path: &str,
         named_at: Option<OriginId>,
         role: OriginRole,
-        dialect: Dialect,
+        dialect: YamlVersion,
     ) -> Result<Vec<Value>> {
         let bytes = self.read_bytes(path, named_at)?;
         let text = seaworthy_base::files::decode(bytes.to_vec()).map_err(|error| Error {
@@ -172,7 +173,7 @@ impl Builder<'_> {
             let is_list = object.text_of("kind").ends_with("List");
             match is_list.then(|| object.remove("items")).flatten() {
                 Some(Value {
-                    data: Data::List(items),
+                    data: ValueContent::List(items),
                     ..
                 }) => open.extend(items),
                 Some(items) => self.expect(items.is_null(), &items, "a list")?,

@@ -5,8 +5,8 @@
 
 use std::mem;
 
-use super::merge_schema::Schema;
-use super::{Builder, Data, Entry, Result, ScalarKind, Value};
+use super::merge_schema::MergeSchema;
+use super::{Builder, MappingEntry, Result, ScalarKind, Value, ValueContent};
 
 const DIRECTIVE: &str = "$patch";
 
@@ -14,7 +14,7 @@ const DIRECTIVE: &str = "$patch";
 type ItemKey<'k> = Vec<(&'k str, String)>;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Directive {
+enum PatchDirective {
     Merge,
     Replace,
     Delete,
@@ -57,7 +57,7 @@ impl<'s> Merger<'_, '_, 's> {
         &mut self,
         base: Option<Value>,
         patch: Option<&Value>,
-        schema: Option<Schema<'s>>,
+        schema: Option<MergeSchema<'s>>,
     ) -> Result<Option<Value>> {
         let base = match (base, patch) {
             (_, Some(patch)) if patch.is_null() => return Ok(None),
@@ -84,7 +84,7 @@ impl<'s> Merger<'_, '_, 's> {
             let schema = schema.or_else(|| {
                 base.iter()
                     .chain(patch)
-                    .find_map(|value| Schema::of(value, self.openapi))
+                    .find_map(|value| MergeSchema::of(value, self.openapi))
             });
             return self.merge_map(base, patch, schema);
         }
@@ -95,9 +95,9 @@ impl<'s> Merger<'_, '_, 's> {
         }
         if let Some(keys) = schema
             .filter(|_| either.is_list())
-            .and_then(Schema::merge_keys)
+            .and_then(MergeSchema::merge_keys)
         {
-            return self.merge_list(base, patch, &keys, schema.and_then(Schema::items));
+            return self.merge_list(base, patch, &keys, schema.and_then(MergeSchema::items));
         }
         let (Some(old), Some(patch)) = (&base, patch) else {
             return Ok(base.or_else(|| patch.cloned()));
@@ -106,7 +106,7 @@ impl<'s> Merger<'_, '_, 's> {
         if new.origin != old.origin {
             new.origin = self.builder.chain(new.origin, old.origin);
         }
-        if let Data::Scalar(scalar) = &mut new.data {
+        if let ValueContent::Scalar(scalar) = &mut new.data {
             scalar.kind = match (old.scalar_kind(), scalar.kind) {
                 (Some(ScalarKind::Quoted), _) => ScalarKind::Quoted,
                 (_, ScalarKind::Quoted) => ScalarKind::String,
@@ -116,14 +116,14 @@ impl<'s> Merger<'_, '_, 's> {
         Ok(Some(new))
     }
 
-    fn directive(&self, map: Option<&Value>) -> Result<Directive> {
+    fn directive(&self, map: Option<&Value>) -> Result<PatchDirective> {
         let Some(directive) = map.and_then(|map| map.get(DIRECTIVE)) else {
-            return Ok(Directive::Merge);
+            return Ok(PatchDirective::Merge);
         };
         match directive.text() {
-            "merge" => Ok(Directive::Merge),
-            "replace" => Ok(Directive::Replace),
-            "delete" => Ok(Directive::Delete),
+            "merge" => Ok(PatchDirective::Merge),
+            "replace" => Ok(PatchDirective::Replace),
+            "delete" => Ok(PatchDirective::Delete),
             _ => self
                 .builder
                 .fail(directive, "`$patch` must be `delete`, `replace` or `merge`"),
@@ -134,15 +134,15 @@ impl<'s> Merger<'_, '_, 's> {
         &mut self,
         base: Option<Value>,
         patch: Option<&Value>,
-        schema: Option<Schema<'s>>,
+        schema: Option<MergeSchema<'s>>,
     ) -> Result<Option<Value>> {
         let start = match self.directive(patch)? {
-            Directive::Delete => None,
-            Directive::Replace => patch.cloned(),
-            Directive::Merge => base.or_else(|| patch.cloned()),
+            PatchDirective::Delete => None,
+            PatchDirective::Replace => patch.cloned(),
+            PatchDirective::Merge => base.or_else(|| patch.cloned()),
         };
         let Some(Value {
-            data: Data::Map(old),
+            data: ValueContent::Map(old),
             origin,
         }) = start
         else {
@@ -179,7 +179,7 @@ impl<'s> Merger<'_, '_, 's> {
                     let origin = change
                         .filter(|_| is_replaced)
                         .map_or(key_origin, |change| change.origin);
-                    entries.push(Entry { key, origin, value });
+                    entries.push(MappingEntry { key, origin, value });
                 }
                 (None, Some(change)) if old_origin.is_some() => {
                     self.builder.record_removal(origin, &key, change.origin)
@@ -188,12 +188,12 @@ impl<'s> Merger<'_, '_, 's> {
             }
         }
         Ok(Some(Value {
-            data: Data::Map(entries),
+            data: ValueContent::Map(entries),
             origin,
         }))
     }
 
-    fn note_unsupported(&mut self, entry: &Entry) {
+    fn note_unsupported(&mut self, entry: &MappingEntry) {
         let (name, help) = match entry.key.split('/').next() {
             Some(name @ "$retainKeys") => {
                 (name, "remove it, and set each unwanted field to `null`")
@@ -215,7 +215,7 @@ impl<'s> Merger<'_, '_, 's> {
         base: Option<Value>,
         patch: Option<&Value>,
         keys: &[&str],
-        schema: Option<Schema<'s>>,
+        schema: Option<MergeSchema<'s>>,
     ) -> Result<Option<Value>> {
         let mut changes = patch.map_or(&[][..], Value::items).to_vec();
         let marker = changes.iter().find(|item| item.get(DIRECTIVE).is_some());
@@ -228,12 +228,12 @@ impl<'s> Merger<'_, '_, 's> {
                 .is_none_or(|marker| marker.text_of(DIRECTIVE) != item.text_of(DIRECTIVE))
         };
         let start = match self.directive(marker.as_ref())? {
-            Directive::Delete => None,
-            Directive::Replace => patch.cloned(),
-            Directive::Merge => base.or_else(|| patch.cloned()),
+            PatchDirective::Delete => None,
+            PatchDirective::Replace => patch.cloned(),
+            PatchDirective::Merge => base.or_else(|| patch.cloned()),
         };
         let Some(Value {
-            data: Data::List(mut items),
+            data: ValueContent::List(mut items),
             origin,
         }) = start
         else {
@@ -265,7 +265,7 @@ impl<'s> Merger<'_, '_, 's> {
         mut items: Vec<Value>,
         mut changes: Vec<Value>,
         keys: &[&str],
-        schema: Option<Schema<'s>>,
+        schema: Option<MergeSchema<'s>>,
     ) -> Result<Vec<Value>> {
         let item_keys = item_keys(changes.iter().chain(&items), keys);
         self.note_lost_items(&items, &changes, &item_keys);
@@ -273,7 +273,7 @@ impl<'s> Merger<'_, '_, 's> {
         for key in &item_keys {
             let index = items.iter().position(|item| has_key(item, key));
             let change = changes.iter_mut().find(|item| has_key(item, key));
-            let is_replaced = self.directive(change.as_deref())? == Directive::Replace;
+            let is_replaced = self.directive(change.as_deref())? == PatchDirective::Replace;
             let old = index.map(|index| items[index].clone());
             let new = self.merge(old, change.as_deref(), schema)?;
             if let Some(change) = change {

@@ -1,13 +1,13 @@
 //! Which lists a strategic merge patch merges, and by which keys.
 
-use super::resource::Id;
+use super::resource::ResourceId;
 use super::{Value, tables};
 
 /// The type of a value, as far as merging depends on it.
 #[derive(Clone, Copy)]
-pub(super) enum Schema<'s> {
+pub(super) enum MergeSchema<'s> {
     /// A type of Kubernetes 1.21, and for a list of that type the keys by which it merges.
-    Builtin(Type, Option<&'static [&'static str]>),
+    Builtin(MergeType, Option<&'static [&'static str]>),
     /// A schema in the file of the `openapi` field, and all definitions of that file.
     Custom {
         schema: &'s Value,
@@ -16,9 +16,9 @@ pub(super) enum Schema<'s> {
 }
 
 #[derive(Clone, Copy)]
-pub(super) enum Type {
+pub(super) enum MergeType {
     /// An object or a template, with the type of its `spec`.
-    Object(&'static Type),
+    Object(&'static MergeType),
     Metadata,
     Status,
     WorkloadSpec,
@@ -31,20 +31,20 @@ pub(super) enum Type {
     Other,
 }
 
-impl<'s> Schema<'s> {
+impl<'s> MergeSchema<'s> {
     /// The schema of a value that has `apiVersion` and `kind`. An `openapi` file replaces the built-in schemas.
     pub(super) fn of(object: &Value, openapi: Option<&'s Value>) -> Option<Self> {
         object.non_empty("kind")?;
-        let id = Id {
+        let id = ResourceId {
             name: "",
             namespace: "",
-            ..Id::of(object)
+            ..ResourceId::of(object)
         };
         if let Some(file) = openapi.filter(|file| file.is_map()) {
             let definitions = file.get("definitions")?;
             let schema = definitions.children().find(|schema| {
                 let mut kinds = schema.items_of("x-kubernetes-group-version-kind").iter();
-                kinds.any(|kind| Id::of_selector(kind) == id)
+                kinds.any(|kind| ResourceId::from_selector(kind) == id)
             })?;
             return Some(Self::Custom {
                 schema,
@@ -52,19 +52,19 @@ impl<'s> Schema<'s> {
             });
         }
         let spec = match (id.group, id.kind) {
-            ("kustomize.config.k8s.io", "Kustomization") => &Type::Other,
+            ("kustomize.config.k8s.io", "Kustomization") => &MergeType::Other,
             _ if !tables::is_known_version(id) => return None,
             ("apps", "Deployment" | "StatefulSet" | "DaemonSet" | "ReplicaSet")
-            | ("", "ReplicationController") => &Type::WorkloadSpec,
-            ("batch", "Job") if id.version == "v1" => &Type::WorkloadSpec,
-            ("batch", "CronJob") => &Type::CronJobSpec,
-            ("", "Pod") => &Type::PodSpec,
-            ("", "Service") => &Type::ServiceSpec,
-            (_, "Node" | "CSINode") => &Type::NodeSpec,
+            | ("", "ReplicationController") => &MergeType::WorkloadSpec,
+            ("batch", "Job") if id.version == "v1" => &MergeType::WorkloadSpec,
+            ("batch", "CronJob") => &MergeType::CronJobSpec,
+            ("", "Pod") => &MergeType::PodSpec,
+            ("", "Service") => &MergeType::ServiceSpec,
+            (_, "Node" | "CSINode") => &MergeType::NodeSpec,
             ("apps", kind) if kind != "ControllerRevision" => return None,
-            _ => &Type::Other,
+            _ => &MergeType::Other,
         };
-        Some(Self::Builtin(Type::Object(spec), None))
+        Some(Self::Builtin(MergeType::Object(spec), None))
     }
 
     pub(super) fn field(self, key: &str) -> Option<Self> {
@@ -128,8 +128,8 @@ impl<'s> Schema<'s> {
     }
 }
 
-fn builtin_field(parent: Type, key: &str) -> Schema<'static> {
-    use Type::{
+fn builtin_field(parent: MergeType, key: &str) -> MergeSchema<'static> {
+    use MergeType::{
         Container, CronJobSpec, EphemeralContainer, Metadata, NodeSpec, Object, Other, PodSpec,
         ServiceSpec, Status, WorkloadSpec,
     };
@@ -158,7 +158,7 @@ fn builtin_field(parent: Type, key: &str) -> Schema<'static> {
         (Container | EphemeralContainer, "volumeMounts") => &["mountPath"],
         (Container, "ports") => &["containerPort", "protocol"],
         (ServiceSpec, "ports") => &["port", "protocol"],
-        _ => return Schema::Builtin(field, None),
+        _ => return MergeSchema::Builtin(field, None),
     };
-    Schema::Builtin(field, Some(keys))
+    MergeSchema::Builtin(field, Some(keys))
 }

@@ -9,11 +9,11 @@ use seaworthy_base::span::{
 use seaworthy_yaml::{Kind, Node, Style, Tree};
 
 use super::builder::VALUE_WORK;
-use super::{Builder, Data, Entry, Error, Result, ScalarKind, Value};
+use super::{Builder, Error, MappingEntry, Result, ScalarKind, Value, ValueContent};
 
 /// Kustomize reads objects and strategic patches as YAML 1.2, and everything else as YAML 1.1.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Dialect {
+pub(super) enum YamlVersion {
     /// `yes` and `on` are strings.
     Object,
     /// `yes` and `on` are booleans, and the last of two equal keys counts.
@@ -28,15 +28,15 @@ enum Provenance<'a> {
     Rendered(&'a RenderedText),
 }
 
-struct Reader<'a> {
+struct ValueReader<'a> {
     from: Provenance<'a>,
     role: OriginRole,
-    dialect: Dialect,
+    dialect: YamlVersion,
 }
 
 impl<'a> Provenance<'a> {
-    fn read_as(self, role: OriginRole, dialect: Dialect) -> Reader<'a> {
-        Reader {
+    fn read_as(self, role: OriginRole, dialect: YamlVersion) -> ValueReader<'a> {
+        ValueReader {
             from: self,
             role,
             dialect,
@@ -52,7 +52,11 @@ impl Builder<'_> {
     /// If it is too large or too deep.
     pub fn import_node(&mut self, node: Node<'_>, path: &str) -> Result<Value> {
         let from = Provenance::File(self.source(path));
-        self.convert(node, &from.read_as(OriginRole::Option, Dialect::Config), 0)
+        self.convert(
+            node,
+            &from.read_as(OriginRole::Option, YamlVersion::Config),
+            0,
+        )
     }
 
     /// Copies a node that was parsed from `rendered.text`, with its origins.
@@ -66,7 +70,11 @@ impl Builder<'_> {
         rendered: &RenderedText,
     ) -> Result<Value> {
         let from = Provenance::Rendered(rendered);
-        self.convert(node, &from.read_as(OriginRole::Option, Dialect::Config), 0)
+        self.convert(
+            node,
+            &from.read_as(OriginRole::Option, YamlVersion::Config),
+            0,
+        )
     }
 
     /// Copies all documents and gaps of a rendered text, with their origins.
@@ -88,7 +96,7 @@ impl Builder<'_> {
         let from = Provenance::Rendered(rendered);
         self.parse(
             &rendered.text,
-            &from.read_as(OriginRole::Template, Dialect::Object),
+            &from.read_as(OriginRole::Template, YamlVersion::Object),
         )
     }
 
@@ -97,7 +105,7 @@ impl Builder<'_> {
         path: &str,
         text: &str,
         role: OriginRole,
-        dialect: Dialect,
+        dialect: YamlVersion,
     ) -> Result<Vec<Value>> {
         let from = Provenance::File(self.source(path));
         self.parse(text, &from.read_as(role, dialect))
@@ -108,7 +116,7 @@ impl Builder<'_> {
         &mut self,
         string: &Value,
         role: OriginRole,
-        dialect: Dialect,
+        dialect: YamlVersion,
     ) -> Result<Vec<Value>> {
         let location = self.location(string.origin);
         self.spend(string.text().len() + location.span.len(), string.origin)?;
@@ -122,7 +130,7 @@ impl Builder<'_> {
         self.parse(string.text(), &from.read_as(role, dialect))
     }
 
-    fn parse(&mut self, text: &str, reader: &Reader<'_>) -> Result<Vec<Value>> {
+    fn parse(&mut self, text: &str, reader: &ValueReader<'_>) -> Result<Vec<Value>> {
         let tree = Tree::from_yaml(text);
         let mut values = Vec::new();
         for document in tree.documents() {
@@ -141,7 +149,7 @@ impl Builder<'_> {
         Ok(values)
     }
 
-    fn convert(&mut self, node: Node<'_>, reader: &Reader<'_>, depth: usize) -> Result<Value> {
+    fn convert(&mut self, node: Node<'_>, reader: &ValueReader<'_>, depth: usize) -> Result<Value> {
         let origin = self.origin_of(node.span(), reader);
         self.check_depth(depth, origin)?;
         let value = match node.kind() {
@@ -159,15 +167,15 @@ impl Builder<'_> {
             }
             Kind::Mapping => {
                 let entries = match reader.dialect {
-                    Dialect::Object => self.convert_object_entries(node, reader, depth)?,
-                    Dialect::Config => {
+                    YamlVersion::Object => self.convert_object_entries(node, reader, depth)?,
+                    YamlVersion::Config => {
                         let values = node.entries_and_nulls();
                         let entries = values.map(|value| self.convert_entry(value, reader, depth));
                         entries.collect::<Result<_>>()?
                     }
                 };
                 Value {
-                    data: Data::Map(entries),
+                    data: ValueContent::Map(entries),
                     origin,
                 }
             }
@@ -176,16 +184,16 @@ impl Builder<'_> {
         Ok(value)
     }
 
-    fn convert_scalar(&mut self, node: Node<'_>, dialect: Dialect, origin: OriginId) -> Value {
+    fn convert_scalar(&mut self, node: Node<'_>, dialect: YamlVersion, origin: OriginId) -> Value {
         let is_plain = node.style() == Style::Plain && node.tag().is_none();
         match node.scalar() {
             seaworthy_yaml::Scalar::Str(text) if !is_plain => {
                 Value::scalar(text, ScalarKind::Quoted, origin)
             }
-            seaworthy_yaml::Scalar::Str(text) if dialect == Dialect::Config => {
+            seaworthy_yaml::Scalar::Str(text) if dialect == YamlVersion::Config => {
                 Value::string(text, origin)
             }
-            seaworthy_yaml::Scalar::Bool(flag) if dialect == Dialect::Config => {
+            seaworthy_yaml::Scalar::Bool(flag) if dialect == YamlVersion::Config => {
                 Value::plain(&flag.to_string(), origin)
             }
             seaworthy_yaml::Scalar::Float(number) if !number.is_finite() => {
@@ -202,18 +210,18 @@ impl Builder<'_> {
     fn convert_entry(
         &mut self,
         value: Node<'_>,
-        reader: &Reader<'_>,
+        reader: &ValueReader<'_>,
         depth: usize,
-    ) -> Result<Entry> {
+    ) -> Result<MappingEntry> {
         let written = value.key().unwrap_or(value);
         let origin = self.origin_of(written.span(), reader);
         let key: Rc<str> = match reader.dialect {
-            Dialect::Config => value.key_text().unwrap_or_default().into(),
-            Dialect::Object => written.text().into(),
+            YamlVersion::Config => value.key_text().unwrap_or_default().into(),
+            YamlVersion::Object => written.text().into(),
         };
-        if reader.dialect == Dialect::Object
+        if reader.dialect == YamlVersion::Object
             && !written.is_str()
-            && ScalarKind::of_plain(&key) != ScalarKind::String
+            && ScalarKind::from_plain(&key) != ScalarKind::String
         {
             self.unwritable.insert(
                 origin,
@@ -222,16 +230,16 @@ impl Builder<'_> {
         }
         self.spend(key.len(), origin)?;
         let value = self.convert(value, reader, depth + 1)?;
-        Ok(Entry { key, origin, value })
+        Ok(MappingEntry { key, origin, value })
     }
 
     /// Unlike kubectl, kustomize keeps duplicate keys, and a mapping's own keys always win over those of `<<`.
     fn convert_object_entries(
         &mut self,
         node: Node<'_>,
-        reader: &Reader<'_>,
+        reader: &ValueReader<'_>,
         depth: usize,
-    ) -> Result<Vec<Entry>> {
+    ) -> Result<Vec<MappingEntry>> {
         let mut entries = Vec::with_capacity(node.entries_written().count());
         let mut merged = Vec::new();
         for value in node.entries_written() {
@@ -269,7 +277,7 @@ impl Builder<'_> {
         Ok(entries)
     }
 
-    fn origin_of(&mut self, span: Span, reader: &Reader<'_>) -> OriginId {
+    fn origin_of(&mut self, span: Span, reader: &ValueReader<'_>) -> OriginId {
         let location = match &reader.from {
             &Provenance::File(source) => Location { source, span },
             Provenance::Inline(whole, lines) => {

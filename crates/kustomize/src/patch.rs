@@ -5,8 +5,8 @@ use std::mem;
 use seaworthy_base::span::OriginRole;
 
 use super::accumulate::{Accumulation, Layer};
-use super::parse::Dialect;
-use super::resource::{Id, Resource, name_of};
+use super::parse::YamlVersion;
+use super::resource::{BuildResource, ResourceId, name_of};
 use super::{Builder, Error, Result, Value};
 
 /// After this many notes, unmatched patches get no suggestion: each one compares all names.
@@ -20,12 +20,12 @@ impl Builder<'_> {
         entry: &Value,
         set: &mut Accumulation,
     ) -> Result {
-        let documents = self.load_patch(layer, entry, "patch", Dialect::Object)?;
+        let documents = self.load_patch(layer, entry, "patch", YamlVersion::Object)?;
         if documents
             .first()
             .is_some_and(|first| !first.items().is_empty())
         {
-            let operations = self.load_patch(layer, entry, "patch", Dialect::Config)?;
+            let operations = self.load_patch(layer, entry, "patch", YamlVersion::Config)?;
             for index in self.targets(layer, self.require(entry, "target")?, set)? {
                 let resource = &mut set.resources[index];
                 self.stringify(&mut resource.value, "annotations");
@@ -69,9 +69,14 @@ impl Builder<'_> {
         let mut patches = Vec::new();
         for entry in entries.items() {
             let documents = if is_inline(entry) {
-                self.parse_inline(entry, OriginRole::Patch, Dialect::Object)?
+                self.parse_inline(entry, OriginRole::Patch, YamlVersion::Object)?
             } else {
-                self.load(layer.directory, entry, OriginRole::Patch, Dialect::Object)?
+                self.load(
+                    layer.directory,
+                    entry,
+                    OriginRole::Patch,
+                    YamlVersion::Object,
+                )?
             };
             patches.extend(self.objects_of(documents)?);
         }
@@ -94,7 +99,7 @@ impl Builder<'_> {
     ) -> Result {
         let target = self.require(entry, "target")?;
         self.require(target, "name")?;
-        let documents = self.load_patch(layer, entry, inline_key, Dialect::Config)?;
+        let documents = self.load_patch(layer, entry, inline_key, YamlVersion::Config)?;
         let operations = match documents.first() {
             Some(operations) if !operations.items().is_empty() => operations,
             None if !self.output.gaps.is_empty() => return Ok(()),
@@ -116,7 +121,7 @@ impl Builder<'_> {
         layer: &Layer<'_>,
         entry: &Value,
         inline_key: &str,
-        dialect: Dialect,
+        dialect: YamlVersion,
     ) -> Result<Vec<Value>> {
         let inline = entry
             .get(inline_key)
@@ -150,7 +155,7 @@ impl Builder<'_> {
         let selected = self.select(target, &set.resources)?;
         // A component is written for many overlays, and not each of them has all its targets.
         if selected.is_empty() && !set.has_gap && !layer.is_component() {
-            let wanted = Id::of_selector(target);
+            let wanted = ResourceId::from_selector(target);
             let at = target
                 .non_empty("name")
                 .or(target.get("kind"))
@@ -178,7 +183,7 @@ impl Builder<'_> {
         patch: &Value,
         options: Option<&Value>,
     ) -> Result {
-        let wanted = Id::of(patch);
+        let wanted = ResourceId::of(patch);
         match self.find_one(set, wanted, name_of(patch), |id| id.is_same(wanted))? {
             Some(index) => self.merge_into(set, index, patch, options),
             None => self.not_found(set, wanted.effective(), name_of(patch)),
@@ -189,9 +194,9 @@ impl Builder<'_> {
     pub(super) fn find_one(
         &mut self,
         set: &Accumulation,
-        wanted: Id<'_>,
+        wanted: ResourceId<'_>,
         at: &Value,
-        matches: impl Fn(Id<'_>) -> bool,
+        matches: impl Fn(ResourceId<'_>) -> bool,
     ) -> Result<Option<usize>> {
         self.spend(20 * set.resources.len(), at.origin)?;
         let mut found =
@@ -203,7 +208,12 @@ impl Builder<'_> {
     }
 
     /// Fails because an object is missing, unless it might be in a gap.
-    pub(super) fn not_found(&self, set: &Accumulation, wanted: Id<'_>, at: &Value) -> Result {
+    pub(super) fn not_found(
+        &self,
+        set: &Accumulation,
+        wanted: ResourceId<'_>,
+        at: &Value,
+    ) -> Result {
         if set.has_gap {
             return Ok(());
         }
@@ -262,18 +272,18 @@ pub(super) fn is_inline(entry: &Value) -> bool {
 }
 
 /// Adds the part in which the most similar object differs.
-fn explain_mismatch(error: Error, wanted: Id<'_>, resources: &[Resource]) -> Error {
-    let ids = || resources.iter().map(Resource::id);
-    let loose = Id {
+fn explain_mismatch(error: Error, wanted: ResourceId<'_>, resources: &[BuildResource]) -> Error {
+    let ids = || resources.iter().map(BuildResource::id);
+    let loose = ResourceId {
         kind: wanted.kind,
         name: wanted.name,
-        ..Id::default()
+        ..ResourceId::default()
     };
     let Some(found) = resources
         .iter()
         .find(|resource| resource.ids().any(|id| loose.selects(id)))
     else {
-        let of_kind = ids().filter(|id| Id { name: "", ..loose }.selects(*id));
+        let of_kind = ids().filter(|id| ResourceId { name: "", ..loose }.selects(*id));
         let error = error.suggest(wanted.name, of_kind.map(|id| id.name));
         return match ids()
             .find(|id| id.kind != wanted.kind && id.kind.eq_ignore_ascii_case(wanted.kind))
@@ -284,7 +294,7 @@ fn explain_mismatch(error: Error, wanted: Id<'_>, resources: &[Resource]) -> Err
     };
     let id = found.id();
     if !ids().any(|id| {
-        Id {
+        ResourceId {
             name: "",
             namespace: "",
             ..wanted
@@ -295,7 +305,7 @@ fn explain_mismatch(error: Error, wanted: Id<'_>, resources: &[Resource]) -> Err
             "use the group and version of {id}: `{}`",
             found.value.text_of("apiVersion")
         ))
-    } else if wanted.name.is_empty() || (Id { name: "", ..wanted }).selects(id) {
+    } else if wanted.name.is_empty() || (ResourceId { name: "", ..wanted }).selects(id) {
         error
     } else if id.namespace.is_empty() {
         error.help(format!("remove `namespace`: {id} has none at this point"))

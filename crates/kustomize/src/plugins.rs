@@ -10,9 +10,9 @@ use super::accumulate::{Accumulation, Layer};
 use super::field_spec::FieldSpec;
 use super::fields::{PLUGIN, Strictness};
 use super::generate::{add_hashes, new_object};
-use super::parse::Dialect;
+use super::parse::YamlVersion;
 use super::patch::is_inline;
-use super::resource::{Id, Resource};
+use super::resource::{BuildResource, ResourceId};
 use super::transform::Affix;
 use super::{Builder, Result, Value, emit, field_path};
 
@@ -38,7 +38,7 @@ impl Builder<'_> {
             self.extend_trails(
                 layer,
                 plugin.origin,
-                Id::of(&plugin),
+                ResourceId::of(&plugin),
                 slice::from_mut(&mut resource),
             )?;
             self.absorb(resource, plugin.text_of("behavior"), set)?;
@@ -53,7 +53,12 @@ impl Builder<'_> {
     ) -> Result {
         for plugin in self.load_plugins(layer, "transformers", set)? {
             self.run_transformer(layer, &plugin, set)?;
-            self.extend_trails(layer, plugin.origin, Id::of(&plugin), &mut set.resources)?;
+            self.extend_trails(
+                layer,
+                plugin.origin,
+                ResourceId::of(&plugin),
+                &mut set.resources,
+            )?;
         }
         for plugin in self.load_plugins(layer, "validators", set)? {
             set.resources
@@ -80,8 +85,8 @@ impl Builder<'_> {
         &mut self,
         layer: &Layer<'_>,
         configured_at: OriginId,
-        plugin: Id<'_>,
-        resources: &mut [Resource],
+        plugin: ResourceId<'_>,
+        resources: &mut [BuildResource],
     ) -> Result {
         let Some(path) = layer.traced_path(self.path_of(configured_at)) else {
             return Ok(());
@@ -113,10 +118,12 @@ impl Builder<'_> {
         let entries = layer.file.items_of(field);
         let mut loaded = Accumulation::default();
         for entry in entries.iter().filter(|entry| is_inline(entry)) {
-            let documents = self.parse_inline(entry, OriginRole::Option, Dialect::Object)?;
-            loaded
-                .resources
-                .extend(self.objects_of(documents)?.into_iter().map(Resource::new));
+            let documents = self.parse_inline(entry, OriginRole::Option, YamlVersion::Object)?;
+            loaded.resources.extend(
+                self.objects_of(documents)?
+                    .into_iter()
+                    .map(BuildResource::new),
+            );
         }
         for entry in entries.iter().filter(|entry| !is_inline(entry)) {
             self.add_resource(layer, entry, &mut loaded)?;
@@ -254,7 +261,7 @@ impl Builder<'_> {
         Ok(())
     }
 
-    fn generate_service_account(&self, plugin: &Value) -> Result<Resource> {
+    fn generate_service_account(&self, plugin: &Value) -> Result<BuildResource> {
         if plugin.text_of("cloud") != "gke" {
             return self.fail(plugin, "`cloud` must be `gke`");
         }

@@ -3,29 +3,29 @@
 use rustc_hash::FxHashMap;
 
 use super::accumulate::Accumulation;
-use super::resource::{Id, Resource};
+use super::resource::{BuildResource, ResourceId};
 use super::{Builder, Result, Value};
 
 /// The identities of all objects, which stay readable while their fields change.
-struct Index<'a> {
-    all: &'a [Resource],
-    by_previous_name: FxHashMap<&'a str, Vec<&'a Resource>>,
+struct IdIndex<'a> {
+    all: &'a [BuildResource],
+    by_previous_name: FxHashMap<&'a str, Vec<&'a BuildResource>>,
 }
 
 /// One field spec applied to one object.
-struct Reference<'a> {
-    index: &'a Index<'a>,
-    referrer: &'a Resource,
+struct NameReference<'a> {
+    index: &'a IdIndex<'a>,
+    referrer: &'a BuildResource,
     /// The identities that the referenced object must match: from the table, and from a `roleRef`.
-    targets: [Id<'a>; 2],
+    targets: [ResourceId<'a>; 2],
     /// The namespaces of the service accounts in a RoleBinding.
     subject_namespaces: &'a [String],
 }
 
 impl Builder<'_> {
     pub(super) fn fix_references(&mut self, set: &mut Accumulation) -> Result {
-        let all: Vec<Resource> = set.resources.iter_mut().map(identity).collect();
-        let mut index = Index {
+        let all: Vec<BuildResource> = set.resources.iter_mut().map(identity).collect();
+        let mut index = IdIndex {
             all: &all,
             by_previous_name: FxHashMap::default(),
         };
@@ -49,13 +49,13 @@ impl Builder<'_> {
                 let role = referrer.value.get("roleRef").filter(|role| {
                     spec.path == ["roleRef", "name"] && role.entry("apiGroup").is_some()
                 });
-                let role = role.map(|role| Id {
+                let role = role.map(|role| ResourceId {
                     group: role.text_of("apiGroup"),
                     kind: role.text_of("kind"),
-                    ..Id::default()
+                    ..ResourceId::default()
                 });
                 let targets = [spec.target.id(), role.unwrap_or_default()];
-                let reference = Reference {
+                let reference = NameReference {
                     index: &index,
                     referrer,
                     targets,
@@ -87,7 +87,7 @@ impl Builder<'_> {
     }
 
     /// Updates a name, a mapping with `name` and `namespace`, or a list of them.
-    fn follow(&mut self, field: &mut Value, reference: &Reference<'_>) -> Result {
+    fn follow(&mut self, field: &mut Value, reference: &NameReference<'_>) -> Result {
         if field.is_list() {
             return field
                 .children_mut()
@@ -150,16 +150,20 @@ impl Builder<'_> {
     }
 }
 
-impl Reference<'_> {
+impl NameReference<'_> {
     /// Narrows down the objects that once had the name. `namespace` is the one that the reference gives.
-    fn candidates<'r>(&self, named: &[&'r Resource], namespace: Option<&str>) -> Vec<&'r Resource> {
+    fn candidates<'r>(
+        &self,
+        named: &[&'r BuildResource],
+        namespace: Option<&str>,
+    ) -> Vec<&'r BuildResource> {
         let own = self.referrer.id().effective();
-        let is_near = |id: Id<'_>| {
+        let is_near = |id: ResourceId<'_>| {
             own.is_cluster_scoped()
                 || id.is_cluster_scoped()
                 || id.effective().namespace == own.namespace
         };
-        let is_subject = |id: Id<'_>| {
+        let is_subject = |id: ResourceId<'_>| {
             self.subject_namespaces
                 .iter()
                 .any(|namespace| namespace == id.namespace)
@@ -173,8 +177,9 @@ impl Reference<'_> {
                 && (is_near(id) || id.kind == "ServiceAccount" && is_subject(id))
         });
         if let Some(namespace) = namespace.filter(|_| !candidates.is_empty()) {
-            let began_there =
-                |resource: &Resource| resource.original_id().effective().namespace == namespace;
+            let began_there = |resource: &BuildResource| {
+                resource.original_id().effective().namespace == namespace
+            };
             if self.index.all.iter().any(|resource| {
                 began_there(resource) && (is_near(resource.id()) || is_subject(resource.id()))
             }) {
@@ -202,7 +207,7 @@ impl Reference<'_> {
 }
 
 /// A copy with only the fields that decide about references.
-fn identity(resource: &mut Resource) -> Resource {
+fn identity(resource: &mut BuildResource) -> BuildResource {
     let mut head = Value::map(resource.value.origin);
     for entry in ["apiVersion", "kind", "metadata", "roleRef"]
         .iter()

@@ -4,8 +4,8 @@ use std::slice;
 
 use super::accumulate::{Accumulation, Layer};
 use super::fields::{REPLACEMENT, Strictness};
-use super::resource::Id;
-use super::{Builder, Data, Result, ScalarKind, Value, field_path};
+use super::resource::ResourceId;
+use super::{Builder, Result, ScalarKind, Value, ValueContent, field_path};
 
 const DEFAULT_PATH: &str = "metadata.name";
 
@@ -92,7 +92,7 @@ impl Builder<'_> {
     /// The value to copy; `None` if its object might be in a gap.
     fn read_source(&mut self, source: &Value, set: &Accumulation) -> Result<Option<Value>> {
         let (wanted, at) = (
-            Id::of_selector(source),
+            ResourceId::from_selector(source),
             source.get("name").unwrap_or(source),
         );
         let Some(index) = self.find_one(set, wanted, at, |id| wanted.selects(id))? else {
@@ -145,7 +145,7 @@ impl Builder<'_> {
         self.visit_field_path(object, &steps, path, blank, &mut |builder, field| {
             is_found = true;
             builder.spend_on(value, steps.len())?;
-            let Data::Scalar(old) = &field.data else {
+            let ValueContent::Scalar(old) = &field.data else {
                 builder.expect(delimiter(options).is_none(), field, "a string")?;
                 return builder.overwrite(field, value.clone());
             };
@@ -178,7 +178,7 @@ impl Builder<'_> {
         }
         let error = self.error(
             path.origin,
-            format!("{} has no `{}`", Id::of(object), path.text()),
+            format!("{} has no `{}`", ResourceId::of(object), path.text()),
         );
         Err(error.help("correct the path, or set `options.create: true`"))
     }

@@ -6,10 +6,10 @@ use std::rc::Rc;
 use rustc_hash::{FxHashMap, FxHashSet};
 use seaworthy_base::span::OriginId;
 
-use super::{Builder, Data, Result, Value, tables};
+use super::{Builder, Result, Value, ValueContent, tables};
 
 #[derive(Clone)]
-pub(super) struct Resource {
+pub(super) struct BuildResource {
     pub(super) value: Value,
     /// Kind, namespace and name before each change, oldest first.
     history: Vec<[String; 3]>,
@@ -25,7 +25,7 @@ pub(super) struct Resource {
 
 /// The identity of an object.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
-pub(super) struct Id<'a> {
+pub(super) struct ResourceId<'a> {
     pub(super) group: &'a str,
     pub(super) version: &'a str,
     pub(super) kind: &'a str,
@@ -33,9 +33,9 @@ pub(super) struct Id<'a> {
     pub(super) name: &'a str,
 }
 
-impl<'a> Id<'a> {
+impl<'a> ResourceId<'a> {
     /// The identity of a built-in generator or transformer, which has only a kind.
-    pub(super) fn of_kind(kind: &'a str) -> Self {
+    pub(super) fn from_kind(kind: &'a str) -> Self {
         Self {
             kind,
             ..Self::default()
@@ -58,7 +58,7 @@ impl<'a> Id<'a> {
     }
 
     /// From the keys `group`, `version`, `kind`, `namespace` and `name`.
-    pub(super) fn of_selector(selector: &'a Value) -> Self {
+    pub(super) fn from_selector(selector: &'a Value) -> Self {
         let [group, version, kind, namespace, name] =
             ["group", "version", "kind", "namespace", "name"].map(|key| selector.text_of(key));
         Self {
@@ -89,7 +89,7 @@ impl<'a> Id<'a> {
     }
 
     /// Whether every part that this selector sets is equal in `id`.
-    pub(super) fn selects(self, id: Id<'_>) -> bool {
+    pub(super) fn selects(self, id: ResourceId<'_>) -> bool {
         let parts = [
             (self.kind, id.kind),
             (self.name, id.name),
@@ -103,7 +103,7 @@ impl<'a> Id<'a> {
     }
 }
 
-impl fmt::Display for Id<'_> {
+impl fmt::Display for ResourceId<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(if self.kind.is_empty() {
             "object"
@@ -118,7 +118,7 @@ impl fmt::Display for Id<'_> {
     }
 }
 
-impl Resource {
+impl BuildResource {
     pub(super) fn new(value: Value) -> Self {
         Self {
             value,
@@ -131,23 +131,26 @@ impl Resource {
         }
     }
 
-    pub(super) fn id(&self) -> Id<'_> {
-        Id::of(&self.value)
+    pub(super) fn id(&self) -> ResourceId<'_> {
+        ResourceId::of(&self.value)
     }
 
-    pub(super) fn previous_ids(&self) -> impl Iterator<Item = Id<'_>> {
+    pub(super) fn previous_ids(&self) -> impl Iterator<Item = ResourceId<'_>> {
         self.ids().take(self.history.len())
     }
 
     /// The previous identities, then the current one.
-    pub(super) fn ids(&self) -> impl Iterator<Item = Id<'_>> {
+    pub(super) fn ids(&self) -> impl Iterator<Item = ResourceId<'_>> {
         let id = self.id();
-        let previous = self.history.iter().map(move |[kind, namespace, name]| Id {
-            kind,
-            namespace,
-            name,
-            ..id
-        });
+        let previous = self
+            .history
+            .iter()
+            .map(move |[kind, namespace, name]| ResourceId {
+                kind,
+                namespace,
+                name,
+                ..id
+            });
         previous.chain([id])
     }
 
@@ -157,7 +160,7 @@ impl Resource {
         first.into_iter().chain([self.name().text()])
     }
 
-    pub(super) fn original_id(&self) -> Id<'_> {
+    pub(super) fn original_id(&self) -> ResourceId<'_> {
         self.ids().next().unwrap_or_default()
     }
 
@@ -191,7 +194,11 @@ pub(super) fn name_of(object: &Value) -> &Value {
 
 impl Builder<'_> {
     /// Fails if two objects have the same identity: at `cause`, or else at the second one.
-    pub(super) fn check_unique(&mut self, resources: &[Resource], cause: Option<&Value>) -> Result {
+    pub(super) fn check_unique(
+        &mut self,
+        resources: &[BuildResource],
+        cause: Option<&Value>,
+    ) -> Result {
         let mut seen = FxHashMap::default();
         for resource in resources {
             let at = cause.unwrap_or(resource.name()).origin;
@@ -216,7 +223,7 @@ impl Builder<'_> {
             return;
         };
         match metadata.get_mut(key).map(|map| &mut map.data) {
-            Some(Data::Map(entries)) if !entries.is_empty() => {
+            Some(ValueContent::Map(entries)) if !entries.is_empty() => {
                 let mut seen = FxHashSet::default();
                 entries.reverse();
                 entries.retain(|entry| seen.insert(entry.key.clone()));

@@ -2,24 +2,24 @@
 
 use seaworthy_base::value::pattern::{Pattern, Size};
 
-use super::resource::{Id, Resource};
+use super::resource::{BuildResource, ResourceId};
 use super::{Builder, Result, Value};
 
 /// A regular expression. Most are plain words, which are compared without compiling anything.
-pub(super) enum Matcher {
+pub(super) enum NamePattern {
     Literal(String),
     Pattern(Pattern),
 }
 
-pub(super) struct Selector {
+pub(super) struct ResourceSelector {
     /// For group, version, kind, namespace and name; `None` matches anything.
-    parts: Vec<Option<Matcher>>,
+    parts: Vec<Option<NamePattern>>,
     /// Each with `labels` or `annotations`.
-    requirements: Vec<(&'static str, Requirement)>,
+    requirements: Vec<(&'static str, SelectorTerm)>,
 }
 
 /// One term of a label selector, such as `tier in (web,api)`.
-struct Requirement {
+struct SelectorTerm {
     key: String,
     test: Test,
     is_negated: bool,
@@ -31,7 +31,7 @@ enum Test {
     Compares(std::cmp::Ordering, i64),
 }
 
-impl Matcher {
+impl NamePattern {
     /// Whether all of `text` matches. A `.` in a literal matches any character.
     pub(super) fn matches(&self, text: &str) -> bool {
         match self {
@@ -57,8 +57,8 @@ impl Matcher {
     }
 }
 
-impl Selector {
-    pub(super) fn matches_id(&self, id: Id<'_>) -> bool {
+impl ResourceSelector {
+    pub(super) fn matches_id(&self, id: ResourceId<'_>) -> bool {
         let parts = self
             .parts
             .iter()
@@ -87,14 +87,14 @@ impl Selector {
     }
 
     /// As an entry of `reject`: the identity or the metadata is enough.
-    pub(super) fn rejects(&self, resource: &Resource) -> bool {
+    pub(super) fn rejects(&self, resource: &BuildResource) -> bool {
         !self.requirements.is_empty() && self.matches_metadata(&resource.value)
             || self.parts.iter().any(Option::is_some)
                 && resource.ids().any(|id| self.matches_id(id))
     }
 
     /// As the `target` of a patch: name and namespace can each be the first or the current one.
-    fn targets(&self, resource: &Resource) -> bool {
+    fn targets(&self, resource: &BuildResource) -> bool {
         // Most objects fail on the name, which is cheap to compare.
         if let Some(Some(name)) = self.parts.last()
             && !resource.names().any(|own| name.matches(own))
@@ -106,7 +106,7 @@ impl Selector {
             resource.id().effective(),
         );
         let with_name = |name| {
-            [id.namespace, first.namespace].map(|namespace| Id {
+            [id.namespace, first.namespace].map(|namespace| ResourceId {
                 namespace,
                 name,
                 ..id
@@ -122,15 +122,19 @@ impl Selector {
 
 impl Builder<'_> {
     /// The indices of the objects that the `target` of a patch selects.
-    pub(super) fn select(&mut self, target: &Value, resources: &[Resource]) -> Result<Vec<usize>> {
+    pub(super) fn select(
+        &mut self,
+        target: &Value,
+        resources: &[BuildResource],
+    ) -> Result<Vec<usize>> {
         let selector = self.selector(target)?;
         self.spend(
             resources.len() * (40 + selector.requirements.len()),
             target.origin,
         )?;
         for matcher in selector.parts.iter().flatten() {
-            if let Matcher::Pattern(pattern) = matcher {
-                let names = resources.iter().flat_map(Resource::names);
+            if let NamePattern::Pattern(pattern) = matcher {
+                let names = resources.iter().flat_map(BuildResource::names);
                 self.spend_steps(
                     pattern.size().searching(names.map(str::len).sum()),
                     target.origin,
@@ -142,7 +146,7 @@ impl Builder<'_> {
             .collect())
     }
 
-    pub(super) fn selector(&mut self, entry: &Value) -> Result<Selector> {
+    pub(super) fn selector(&mut self, entry: &Value) -> Result<ResourceSelector> {
         let mut parts = Vec::new();
         for key in ["group", "version", "kind", "namespace", "name"] {
             let matcher = entry
@@ -164,22 +168,27 @@ impl Builder<'_> {
                 character == ',' && !in_list
             };
             for term in text.text().split(ends_term) {
-                let Some(requirement) = Requirement::parse(term.trim()) else {
+                let Some(requirement) = SelectorTerm::parse(term.trim()) else {
                     return self.fail(text, format!("invalid term `{term}` in `{key}`"));
                 };
                 requirements.push((map, requirement));
             }
         }
-        Ok(Selector {
+        Ok(ResourceSelector {
             parts,
             requirements,
         })
     }
 
     /// A matcher for `text`. If that is more than a word, it is compiled between the two parts of `frame`.
-    pub(super) fn matcher(&mut self, text: &str, frame: [&str; 2], at: &Value) -> Result<Matcher> {
+    pub(super) fn matcher(
+        &mut self,
+        text: &str,
+        frame: [&str; 2],
+        at: &Value,
+    ) -> Result<NamePattern> {
         if !text.contains(['\\', '+', '*', '?', '(', ')', '|', '[', '^', '$']) {
-            return Ok(Matcher::Literal(text.to_owned()));
+            return Ok(NamePattern::Literal(text.to_owned()));
         }
         self.spend_steps(50 * text.len(), at.origin)?;
         let cost = Size::of(text).compiling();
@@ -188,13 +197,13 @@ impl Builder<'_> {
         let escaped = text.replace('{', "\\{");
         let compile = |text| Pattern::checked(&frame.join(text));
         match compile(text).or_else(|_| compile(&escaped)) {
-            Ok(pattern) => Ok(Matcher::Pattern(pattern)),
+            Ok(pattern) => Ok(NamePattern::Pattern(pattern)),
             Err(_) => self.fail(at, format!("`{text}` is not a valid regular expression")),
         }
     }
 }
 
-impl Requirement {
+impl SelectorTerm {
     fn parse(term: &str) -> Option<Self> {
         use std::cmp::Ordering::{Greater, Less};
         let is_word =

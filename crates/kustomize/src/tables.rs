@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use rustc_hash::FxHashMap;
 
 use super::field_spec::{FieldSpec, Gvk};
-use super::resource::Id;
+use super::resource::ResourceId;
 
 /// The kinds that the default order puts first, with spaces between them.
 pub(super) const ORDER_FIRST: &str = "Namespace ResourceQuota StorageClass CustomResourceDefinition ServiceAccount \
@@ -19,7 +19,7 @@ pub(super) fn field_specs(table: &str) -> &'static [FieldSpec] {
     TABLES.get(table).map_or(&[], Vec::as_slice)
 }
 
-pub(super) fn is_cluster_scoped(id: Id<'_>) -> bool {
+pub(super) fn is_cluster_scoped(id: ResourceId<'_>) -> bool {
     let group = match id.kind {
         "ComponentStatus" | "Namespace" | "Node" | "PersistentVolume" => "",
         "MutatingWebhookConfiguration" | "ValidatingWebhookConfiguration" => {
@@ -41,7 +41,7 @@ pub(super) fn is_cluster_scoped(id: Id<'_>) -> bool {
 }
 
 /// Whether Kubernetes 1.21 has the group and version of an object.
-pub(super) fn is_known_version(id: Id<'_>) -> bool {
+pub(super) fn is_known_version(id: ResourceId<'_>) -> bool {
     const STABLE_AND_BETA: &str = "admissionregistration apiextensions apiregistration authentication authorization \
         certificates coordination discovery events networking node rbac.authorization scheduling storage";
     let is_listed = |short| STABLE_AND_BETA.split(' ').any(|listed| listed == short);

@@ -4,9 +4,9 @@ use std::slice;
 
 use super::accumulate::{Accumulation, Layer};
 use super::builder::VALUE_WORK;
-use super::field_spec::{Configuration, FieldSpec, Gvk};
-use super::resource::{Id, Resource};
-use super::{Builder, Entry, Result, Value};
+use super::field_spec::{FieldSpec, Gvk, TransformerConfig};
+use super::resource::{BuildResource, ResourceId};
+use super::{Builder, MappingEntry, Result, Value};
 
 /// The fields that configure transformers, in the order in which they run, each with the kind of its transformer.
 const ORDER: [(&str, &str); 12] = [
@@ -67,7 +67,7 @@ impl Builder<'_> {
                 self.extend_trails(
                     layer,
                     layer.file.origin,
-                    Id::of_kind(kind),
+                    ResourceId::from_kind(kind),
                     &mut set.resources,
                 )?;
             }
@@ -130,7 +130,7 @@ impl Builder<'_> {
                 && (spec.path != ["metadata", "name"] || object.text_of("apiVersion") == "v1")
                 && (spec.path != ["subjects", "namespace"] || !is_binding(spec.gvk.id().kind))
         });
-        specs.extend((!Id::of(object).is_cluster_scoped()).then_some(&own));
+        specs.extend((!ResourceId::of(object).is_cluster_scoped()).then_some(&own));
         if let Some((key, wanted)) = subjects.filter(|_| is_binding(object.text_of("kind"))) {
             let subjects = object
                 .get_mut("subjects")
@@ -159,7 +159,7 @@ impl Builder<'_> {
         specs: &[&FieldSpec],
         set: &mut Accumulation,
     ) -> Result {
-        let keeps_name = |resource: &Resource| {
+        let keeps_name = |resource: &BuildResource| {
             let id = resource.original_id();
             matches!(
                 (id.group, id.kind),
@@ -200,7 +200,7 @@ impl Builder<'_> {
     fn add_labels(
         &mut self,
         entry: &Value,
-        configuration: &Configuration,
+        configuration: &TransformerConfig,
         set: &mut Accumulation,
     ) -> Result {
         let own = FieldSpec::list(entry.items_of("fields"));
@@ -224,7 +224,7 @@ impl Builder<'_> {
     /// Adds labels or annotations.
     pub(super) fn add_pairs(
         &mut self,
-        pairs: &[Entry],
+        pairs: &[MappingEntry],
         specs: &[&FieldSpec],
         set: &mut Accumulation,
     ) -> Result {
@@ -251,7 +251,7 @@ impl Builder<'_> {
     }
 
     /// Sets entries of a mapping, each value as a string.
-    pub(super) fn insert_strings(&mut self, map: &mut Value, pairs: &[Entry]) -> Result {
+    pub(super) fn insert_strings(&mut self, map: &mut Value, pairs: &[MappingEntry]) -> Result {
         for pair in pairs {
             self.spend(
                 VALUE_WORK + pair.key.len() + pair.value.text().len() + map.entries().len(),
@@ -261,7 +261,7 @@ impl Builder<'_> {
             let origin = map
                 .get(&pair.key)
                 .map_or(origin, |old| self.chain(origin, old.origin));
-            map.insert(Entry {
+            map.insert(MappingEntry {
                 value: Value::string(pair.value.text(), origin),
                 ..pair.clone()
             });
@@ -281,8 +281,9 @@ impl Builder<'_> {
             entry.get("count").unwrap_or(name).origin,
         );
         self.spend(20 * set.resources.len(), name.origin)?;
-        let is_wanted =
-            |id: Id<'_>| id.name == name.text() && specs.iter().any(|spec| spec.selects(id));
+        let is_wanted = |id: ResourceId<'_>| {
+            id.name == name.text() && specs.iter().any(|spec| spec.selects(id))
+        };
         let mut is_found = false;
         for resource in set
             .resources

@@ -8,25 +8,25 @@ use seaworthy_base::span::OriginId;
 #[derive(Clone, Debug)]
 pub struct Value {
     /// The content.
-    pub data: Data,
+    pub data: ValueContent,
     /// The origin of the value. Only valid for the [`Builder`](super::Builder) that it came from.
     pub origin: OriginId,
 }
 
 /// The content of a [`Value`].
 #[derive(Clone, Debug)]
-pub enum Data {
+pub enum ValueContent {
     /// A string, number, boolean or null.
-    Scalar(Scalar),
+    Scalar(SpelledScalar),
     /// A list.
     List(Vec<Value>),
     /// A mapping, in the order in which its keys were written.
-    Map(Vec<Entry>),
+    Map(Vec<MappingEntry>),
 }
 
 /// A key of a mapping and its value.
 #[derive(Clone, Debug)]
-pub struct Entry {
+pub struct MappingEntry {
     /// The key.
     pub key: Rc<str>,
     /// The origin of the key.
@@ -37,14 +37,14 @@ pub struct Entry {
 
 /// A scalar as it was spelled: kustomize compares and copies text, and only the output turns `0x1F` into 31.
 #[derive(Clone, Debug)]
-pub struct Scalar {
+pub struct SpelledScalar {
     /// The text, without quotes and escapes.
     pub text: Rc<str>,
     /// How the text is read.
     pub kind: ScalarKind,
 }
 
-/// How the text of a [`Scalar`] is read.
+/// How the text of a [`SpelledScalar`] is read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ScalarKind {
     /// A string without quotes.
@@ -59,8 +59,8 @@ pub enum ScalarKind {
 
 impl ScalarKind {
     /// The kind of a scalar without quotes in YAML 1.2, where `yes` and `on` are strings.
-    pub(super) fn of_plain(text: &str) -> Self {
-        match seaworthy_yaml::Scalar::of_plain(text) {
+    pub(super) fn from_plain(text: &str) -> Self {
+        match seaworthy_yaml::Scalar::from_plain(text) {
             seaworthy_yaml::Scalar::Null => Self::Null,
             seaworthy_yaml::Scalar::Bool(_) if text.len() < "true".len() => Self::String,
             seaworthy_yaml::Scalar::Str(_) if seaworthy_yaml::write::timestamp(text).is_none() => {
@@ -80,26 +80,26 @@ impl Value {
     /// A scalar as if it were written without quotes: `3` is a number and `true` a boolean.
     #[must_use]
     pub fn plain(text: &str, origin: OriginId) -> Self {
-        Self::scalar(text, ScalarKind::of_plain(text), origin)
+        Self::scalar(text, ScalarKind::from_plain(text), origin)
     }
 
     pub(super) fn scalar(text: impl Into<Rc<str>>, kind: ScalarKind, origin: OriginId) -> Self {
         let text = text.into();
-        let data = Data::Scalar(Scalar { text, kind });
+        let data = ValueContent::Scalar(SpelledScalar { text, kind });
         Self { data, origin }
     }
 
     /// A list.
     #[must_use]
     pub fn list(items: Vec<Self>, origin: OriginId) -> Self {
-        let data = Data::List(items);
+        let data = ValueContent::List(items);
         Self { data, origin }
     }
 
     /// An empty mapping.
     #[must_use]
     pub fn map(origin: OriginId) -> Self {
-        let data = Data::Map(Vec::new());
+        let data = ValueContent::Map(Vec::new());
         Self { data, origin }
     }
 
@@ -107,7 +107,7 @@ impl Value {
     #[must_use]
     pub fn text(&self) -> &str {
         match &self.data {
-            Data::Scalar(scalar) if scalar.kind != ScalarKind::Null => &scalar.text,
+            ValueContent::Scalar(scalar) if scalar.kind != ScalarKind::Null => &scalar.text,
             _ => "",
         }
     }
@@ -115,7 +115,7 @@ impl Value {
     /// As `text`, but with the spelling of a null.
     pub(super) fn spelling(&self) -> &str {
         match &self.data {
-            Data::Scalar(scalar) => &scalar.text,
+            ValueContent::Scalar(scalar) => &scalar.text,
             _ => "",
         }
     }
@@ -141,7 +141,7 @@ impl Value {
 
     /// The integer under a key; 0 if there is none.
     pub(super) fn integer_of(&self, key: &str) -> i64 {
-        match seaworthy_yaml::Scalar::of_plain(self.text_of(key)) {
+        match seaworthy_yaml::Scalar::from_plain(self.text_of(key)) {
             seaworthy_yaml::Scalar::Int(number) => number,
             _ => 0,
         }
@@ -149,7 +149,7 @@ impl Value {
 
     pub(super) fn scalar_kind(&self) -> Option<ScalarKind> {
         match &self.data {
-            Data::Scalar(scalar) => Some(scalar.kind),
+            ValueContent::Scalar(scalar) => Some(scalar.kind),
             _ => None,
         }
     }
@@ -172,13 +172,13 @@ impl Value {
     /// Whether it is a mapping.
     #[must_use]
     pub fn is_map(&self) -> bool {
-        matches!(self.data, Data::Map(_))
+        matches!(self.data, ValueContent::Map(_))
     }
 
     /// Whether it is a list.
     #[must_use]
     pub fn is_list(&self) -> bool {
-        matches!(self.data, Data::List(_))
+        matches!(self.data, ValueContent::List(_))
     }
 
     pub(super) fn is_scalar(&self) -> bool {
@@ -194,7 +194,7 @@ impl Value {
     #[must_use]
     pub fn items(&self) -> &[Self] {
         match &self.data {
-            Data::List(items) => items,
+            ValueContent::List(items) => items,
             _ => &[],
         }
     }
@@ -202,31 +202,31 @@ impl Value {
     /// As [`items`](Self::items), to change them.
     pub fn items_mut(&mut self) -> &mut [Self] {
         match &mut self.data {
-            Data::List(items) => items,
+            ValueContent::List(items) => items,
             _ => &mut [],
         }
     }
 
     /// The entries of a mapping; none for other values.
     #[must_use]
-    pub fn entries(&self) -> &[Entry] {
+    pub fn entries(&self) -> &[MappingEntry] {
         match &self.data {
-            Data::Map(entries) => entries,
+            ValueContent::Map(entries) => entries,
             _ => &[],
         }
     }
 
     /// As [`entries`](Self::entries), to change them.
-    pub fn entries_mut(&mut self) -> &mut [Entry] {
+    pub fn entries_mut(&mut self) -> &mut [MappingEntry] {
         match &mut self.data {
-            Data::Map(entries) => entries,
+            ValueContent::Map(entries) => entries,
             _ => &mut [],
         }
     }
 
     /// The entry with this key, even if its value is null.
     #[must_use]
-    pub fn entry(&self, key: &str) -> Option<&Entry> {
+    pub fn entry(&self, key: &str) -> Option<&MappingEntry> {
         self.entries().iter().find(|entry| &*entry.key == key)
     }
 
@@ -262,7 +262,7 @@ impl Value {
 
     /// The entries of the mapping under a key; none if there is no mapping.
     #[must_use]
-    pub fn entries_of(&self, key: &str) -> &[Entry] {
+    pub fn entries_of(&self, key: &str) -> &[MappingEntry] {
         self.get(key).map_or(&[], Self::entries)
     }
 
@@ -275,12 +275,12 @@ impl Value {
     /// Sets a key of a mapping. The key gets the origin of the value.
     pub fn set(&mut self, key: &str, value: Self) {
         let (key, origin) = (key.into(), value.origin);
-        self.insert(Entry { key, origin, value });
+        self.insert(MappingEntry { key, origin, value });
     }
 
     /// Adds an entry to a mapping, or replaces the one with its key. Other values do not change.
-    pub fn insert(&mut self, entry: Entry) {
-        if let Data::Map(entries) = &mut self.data {
+    pub fn insert(&mut self, entry: MappingEntry) {
+        if let ValueContent::Map(entries) = &mut self.data {
             match entries.iter_mut().find(|old| old.key == entry.key) {
                 Some(old) => *old = entry,
                 None => entries.push(entry),
@@ -298,7 +298,7 @@ impl Value {
 
     /// Removes a key of a mapping.
     pub fn remove(&mut self, key: &str) -> Option<Self> {
-        let Data::Map(entries) = &mut self.data else {
+        let ValueContent::Map(entries) = &mut self.data else {
             return None;
         };
         let index = entries.iter().position(|entry| &*entry.key == key)?;
@@ -307,7 +307,7 @@ impl Value {
 
     /// Appends an item to a list. Other values do not change.
     pub fn push(&mut self, item: Self) {
-        if let Data::List(items) = &mut self.data {
+        if let ValueContent::List(items) = &mut self.data {
             items.push(item);
         }
     }
@@ -319,10 +319,10 @@ impl Value {
     }
 
     pub(super) fn children_mut(&mut self) -> impl Iterator<Item = &mut Self> {
-        let (items, entries): (&mut [Self], &mut [Entry]) = match &mut self.data {
-            Data::List(items) => (items, &mut []),
-            Data::Map(entries) => (&mut [], entries),
-            Data::Scalar(_) => (&mut [], &mut []),
+        let (items, entries): (&mut [Self], &mut [MappingEntry]) = match &mut self.data {
+            ValueContent::List(items) => (items, &mut []),
+            ValueContent::Map(entries) => (&mut [], entries),
+            ValueContent::Scalar(_) => (&mut [], &mut []),
         };
         items
             .iter_mut()
@@ -332,8 +332,8 @@ impl Value {
     /// Describes the type for a message: "a list".
     pub(super) fn type_name(&self) -> &'static str {
         match &self.data {
-            Data::List(_) => "a list",
-            Data::Map(_) => "a mapping",
+            ValueContent::List(_) => "a list",
+            ValueContent::Map(_) => "a mapping",
             _ if self.is_null() => "null",
             _ if self.is_string() => "a string",
             _ if self.text().starts_with(char::is_alphabetic) => "a boolean",

@@ -3,7 +3,7 @@
 use rustc_hash::FxHashMap;
 
 use super::accumulate::Accumulation;
-use super::resource::Id;
+use super::resource::ResourceId;
 use super::{Builder, Result, Value, field_path};
 
 impl Builder<'_> {
@@ -11,10 +11,10 @@ impl Builder<'_> {
     pub(super) fn declare_vars(&mut self, vars: &[Value], set: &mut Accumulation) -> Result {
         for var in vars {
             let wanted = object_of(var);
-            let matches = |id: Id<'_>| match wanted.namespace {
+            let matches = |id: ResourceId<'_>| match wanted.namespace {
                 "" => {
                     wanted
-                        == Id {
+                        == ResourceId {
                             namespace: "",
                             ..id
                         }
@@ -132,15 +132,18 @@ impl Builder<'_> {
     }
 }
 
-fn object_of(var: &Value) -> Id<'_> {
+fn object_of(var: &Value) -> ResourceId<'_> {
     let Some(reference) = var.get("objref") else {
-        return Id::default();
+        return ResourceId::default();
     };
-    let (id, Id { group, version, .. }) = (Id::of_selector(reference), Id::of(reference));
+    let (id, ResourceId { group, version, .. }) = (
+        ResourceId::from_selector(reference),
+        ResourceId::of(reference),
+    );
     match (group, version) {
         (_, "") => id,
-        ("", _) => Id { version, ..id },
-        _ => Id {
+        ("", _) => ResourceId { version, ..id },
+        _ => ResourceId {
             group,
             version,
             ..id

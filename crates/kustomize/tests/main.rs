@@ -9,9 +9,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use seaworthy_base::files::{Fault, ProjectFiles, ReadError};
+use seaworthy_base::files::{ProjectFiles, ReadError, ReadErrorKind};
 use seaworthy_base::span::{Location, Span};
-use seaworthy_kustomize::{Build, Options};
+use seaworthy_kustomize::{Build, BuildOptions};
 use seaworthy_testing::{needs_shared, shared};
 use seaworthy_yaml::{Kind, Node, Syntax, Tree};
 use serde::Deserialize;
@@ -50,7 +50,7 @@ impl ProjectFiles for Files {
         bytes.map(Arc::from).ok_or(ReadError {
             message: "cannot be read".into(),
             help: None,
-            fault: Fault::Input,
+            fault: ReadErrorKind::Input,
             spot: None,
         })
     }
@@ -128,7 +128,7 @@ impl Case {
         seaworthy_kustomize::build(
             files,
             directory.trim_end_matches("/."),
-            Options {
+            BuildOptions {
                 load_anywhere,
                 keep_order,
             },
@@ -333,7 +333,7 @@ fn overlay(fields: &str) -> (Files, Build) {
         ),
         ("prod/app.env", "# comment\nLEVEL=debug\n"),
     ]);
-    let build = seaworthy_kustomize::build(&files, "prod", Options::default());
+    let build = seaworthy_kustomize::build(&files, "prod", BuildOptions::default());
     (files, build)
 }
 

@@ -68,14 +68,14 @@ impl Cluster {
     #[must_use]
     pub fn oldest(&self) -> Version {
         let oldest = self.versions.first().copied();
-        oldest.unwrap_or(Version::of_minor(NEWEST))
+        oldest.unwrap_or(Version::from_minor(NEWEST))
     }
 
     /// Returns the newest target version. The default is the latest supported version.
     #[must_use]
     pub fn newest(&self) -> Version {
         let newest = self.versions.last().copied();
-        newest.unwrap_or(Version::of_minor(NEWEST))
+        newest.unwrap_or(Version::from_minor(NEWEST))
     }
 
     /// Returns whether all nodes are known to be in one zone.

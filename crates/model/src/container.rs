@@ -5,7 +5,7 @@ use std::fmt;
 
 use seaworthy_yaml::Node;
 
-use super::Role;
+use serde::{Deserialize, Serialize};
 
 /// One container of a pod.
 #[derive(Clone, Copy, Debug)]
@@ -15,7 +15,7 @@ pub struct Container<'t> {
     /// Its `image`.
     pub image: Option<Node<'t>>,
     /// When it runs.
-    pub role: Role,
+    pub kind: ContainerKind,
 }
 
 impl<'t> Container<'t> {
@@ -29,8 +29,8 @@ impl<'t> Container<'t> {
 /// ``container `app` ``, ``init container `setup` ``.
 impl fmt::Display for Container<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let role = match self.role {
-            Role::Init => "init container",
+        let role = match self.kind {
+            ContainerKind::Init => "init container",
             _ => "container",
         };
         // Knative and other operators allow containers without a name.
@@ -40,4 +40,19 @@ impl fmt::Display for Container<'_> {
             .or_else(|| self.node.text_at("image"));
         write!(f, "{role} `{}`", name.unwrap_or_default())
     }
+}
+
+/// When a container runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Deserialize, Serialize)]
+#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema))]
+#[serde(rename_all = "lowercase")]
+pub enum ContainerKind {
+    /// With the pod.
+    Regular,
+    /// An init container with `restartPolicy: Always`, which keeps running (KEP-753).
+    Sidecar,
+    /// It runs to completion before the other containers start.
+    Init,
+    /// Added by hand to a running pod.
+    Ephemeral,
 }

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use seaworthy_yaml::{Kind, Node};
 
-use super::{Object, ObjectSet, Release, Workload, image_of_values};
+use super::{ChartRelease, Object, ObjectSet, Workload, image_of_values};
 
 /// An image reference.
 #[derive(Clone, Debug)]
@@ -28,8 +28,8 @@ pub fn images<'t>(set: &ObjectSet<'t>) -> Vec<Image<'t>> {
     let mut found = Vec::new();
     for (index, object) in set.indexed() {
         match set.workload(index) {
-            Some(workload) => of_workload(workload, &mut found),
-            None if !object.is_builtin() => of_custom(index, object, &mut found),
+            Some(workload) => add_workload_images(workload, &mut found),
+            None if !object.is_builtin() => add_custom_images(index, object, &mut found),
             None => {}
         }
     }
@@ -41,12 +41,12 @@ pub fn images<'t>(set: &ObjectSet<'t>) -> Vec<Image<'t>> {
 pub fn images_of_pods<'t>(set: &ObjectSet<'t>) -> Vec<Image<'t>> {
     let mut found = Vec::new();
     for workload in set.workloads() {
-        of_workload(workload, &mut found);
+        add_workload_images(workload, &mut found);
     }
     found
 }
 
-fn of_workload<'t>(workload: Workload<'_, 't>, out: &mut Vec<Image<'t>>) {
+fn add_workload_images<'t>(workload: Workload<'_, 't>, out: &mut Vec<Image<'t>>) {
     for container in workload.pod.containers() {
         let policy = container.node.text_at("imagePullPolicy");
         out.extend(container.image.map(|node| Image {
@@ -77,8 +77,8 @@ fn of_workload<'t>(workload: Workload<'_, 't>, out: &mut Vec<Image<'t>>) {
 const KEYS: &[&str] = &["image", "imageName", "imageRepository"];
 
 /// Aliases are skipped, because their targets are visited at the anchor.
-fn of_custom<'t>(index: usize, object: &Object<'t>, out: &mut Vec<Image<'t>>) {
-    let release = Release::of(object);
+fn add_custom_images<'t>(index: usize, object: &Object<'t>, out: &mut Vec<Image<'t>>) {
+    let release = ChartRelease::of(object);
     let has_values = release.is_some();
     let roots = match release {
         Some(release) => release.values,

@@ -17,28 +17,27 @@ mod pod_security;
 mod pointer;
 mod provisioners;
 mod release;
-mod role;
 mod roles;
 mod selector;
 mod set;
 mod template;
 mod workload;
 
-pub use chart_values::{ChartValues, Origin, ValuesFiles};
+pub use chart_values::{ChartValues, NodeOrigin, ValuesFiles};
 pub use cluster::{Cluster, ClusterRole, External};
 pub use component::{
-    Component, ComponentViews, Form, Pair, Setting, is_node_configuration, written,
+    Completeness, Component, ComponentViews, Pair, Program, Setting, is_node_configuration,
+    source_span,
 };
-pub use container::Container;
+pub use container::{Container, ContainerKind};
 pub use images::{Image, images, images_of_pods};
 pub use inventory::{Inventory, Machines, has_kubespray_variables};
 pub use names::{Address, AddressBook, Hop, HopKind, canonical_host, host_of, service_of_host};
 pub use object::{Object, is_cluster_scoped, is_named_cluster_scoped, objects};
 pub use pod_security::{Level, PodSecurityViolation};
-pub use pointer::{every, pointer_to, push_field};
-pub use provisioners::{VolumeTrait, encryption_parameter, makes, source_of};
-pub use release::{Release, addresses_of_release, image_of_values};
-pub use role::{Program, Role};
+pub use pointer::{pointer_to, push_field, select_all};
+pub use provisioners::{VolumeTrait, encryption_parameter, provisioner_has, source_of};
+pub use release::{ChartRelease, addresses_of_release, image_of_values};
 pub use roles::{
     CustomRole, WorkloadRole, chart_name, chart_of, name_charts, operated_groups, role_of_image,
     role_of_kind,

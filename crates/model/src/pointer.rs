@@ -6,7 +6,7 @@ use seaworthy_yaml::{Kind, Node};
 
 /// Returns all nodes that match a JSON pointer. `*` matches every item and entry.
 #[must_use]
-pub fn every<'t>(root: Node<'t>, pointer: &str) -> Vec<Node<'t>> {
+pub fn select_all<'t>(root: Node<'t>, pointer: &str) -> Vec<Node<'t>> {
     fn collect<'t>(node: Node<'t>, pointer: &str, found: &mut Vec<Node<'t>>) {
         let Some(star) = pointer.as_bytes().windows(2).position(|pair| pair == b"/*") else {
             return found.extend(node.at(pointer));
@@ -83,7 +83,10 @@ mod tests {
             ("/l/0/b", &["3"]),
             ("/a/z", &[]),
         ] {
-            let found: Vec<_> = every(root, pointer).into_iter().map(Node::text).collect();
+            let found: Vec<_> = select_all(root, pointer)
+                .into_iter()
+                .map(Node::text)
+                .collect();
             assert_eq!(found, expected, "{pointer}");
         }
     }

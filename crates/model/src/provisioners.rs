@@ -44,7 +44,7 @@ mod table {
 
 /// Returns whether a provisioner's volumes are known to have this property.
 #[must_use]
-pub fn makes(provisioner: &str, volumes: VolumeTrait) -> bool {
+pub fn provisioner_has(provisioner: &str, volumes: VolumeTrait) -> bool {
     let mut rows = table::TRAITS.iter();
     rows.any(|(glob, other)| *other == volumes && matches(glob, provisioner))
 }
@@ -67,9 +67,11 @@ const PLUGINS: &[(&str, &str)] = &[
 pub fn source_of<'t>(volume: &Object<'t>, volumes: VolumeTrait) -> Option<Node<'t>> {
     let spec = volume.root.get("spec")?;
     let driver = spec.at("/csi/driver");
-    let mut plugins = PLUGINS.iter().filter(|(_, name)| makes(name, volumes));
+    let mut plugins = PLUGINS
+        .iter()
+        .filter(|(_, name)| provisioner_has(name, volumes));
     driver
-        .filter(|driver| makes(&driver.text(), volumes))
+        .filter(|driver| provisioner_has(&driver.text(), volumes))
         .or_else(|| plugins.find_map(|(field, _)| spec.get(field)))
 }
 
@@ -126,7 +128,11 @@ mod tests {
             ("csi.hetzner.cloud", VolumeTrait::OffCluster, true),
             ("driver.longhorn.io", VolumeTrait::OffCluster, false),
         ] {
-            assert_eq!(makes(provisioner, volumes), expected, "{provisioner}");
+            assert_eq!(
+                provisioner_has(provisioner, volumes),
+                expected,
+                "{provisioner}"
+            );
         }
         assert_eq!(provisioner_of_class("gp3"), Some("ebs.csi.aws.com"));
         assert_eq!(provisioner_of_class("gp4"), None);

@@ -8,11 +8,11 @@ use seaworthy_yaml::Node;
 
 use super::graph::End;
 use super::roles::source_of;
-use super::{Address, Hop, HopKind, Object, canonical_host, chart_name, every};
+use super::{Address, Hop, HopKind, Object, canonical_host, chart_name, select_all};
 
 /// A release of a chart, with its values.
 #[derive(Clone, Debug)]
-pub struct Release<'t> {
+pub struct ChartRelease<'t> {
     /// The chart name without its repository: `harbor`.
     pub chart: Cow<'t, str>,
     /// The merged values; `None` if there are none or they are unreadable.
@@ -40,7 +40,7 @@ fn row<'a>(table: &'a [(&str, &'a [&'a str])], chart: &str) -> &'a [&'a str] {
     found.map_or(&[], |found| table[found].1)
 }
 
-impl<'t> Release<'t> {
+impl<'t> ChartRelease<'t> {
     /// Returns the object as a release.
     #[must_use]
     pub fn of(object: &Object<'t>) -> Option<Self> {
@@ -101,7 +101,7 @@ impl<'t> Release<'t> {
             .flat_map(|values| {
                 pointers
                     .clone()
-                    .flat_map(move |pointer| every(values, pointer))
+                    .flat_map(move |pointer| select_all(values, pointer))
             })
             .collect()
     }
@@ -139,7 +139,7 @@ pub fn image_of_values<'t>(image: Node<'t>) -> Option<(Node<'t>, Cow<'t, str>)> 
 /// Returns the external addresses in the values of a known chart.
 #[must_use]
 pub fn addresses_of_release<'t>(object: &Object<'t>, index: usize) -> Vec<Address<'t>> {
-    let Some(release) = Release::of(object) else {
+    let Some(release) = ChartRelease::of(object) else {
         return Vec::new();
     };
     let mut nodes = release.known_values(table::HOSTS);
@@ -149,7 +149,7 @@ pub fn addresses_of_release<'t>(object: &Object<'t>, index: usize) -> Vec<Addres
         nodes.extend(values.flat_map(|values| {
             let hosts = routed
                 .iter()
-                .flat_map(move |pointer| every(values, pointer));
+                .flat_map(move |pointer| select_all(values, pointer));
             // The result of a template is unknown.
             hosts.filter(|host| !host.raw().contains("{{"))
         }));
@@ -165,7 +165,7 @@ fn address<'t>(object: usize, node: Node<'t>) -> Option<Address<'t>> {
     let host = text.split_once("://").map_or(&*text, |(_, rest)| rest);
     let host = host.split('/').next().filter(|host| !host.is_empty())?;
     let (host, port) = match host.rsplit_once(':') {
-        Some((host, port)) if !placeholder::is_unknown(host) => (host, port.parse().ok()),
+        Some((host, port)) if !placeholder::is_placeholder(host) => (host, port.parse().ok()),
         _ => (host, None),
     };
     let hop = Hop {

@@ -7,8 +7,11 @@ use rustc_hash::FxHashMap;
 use seaworthy_base::value::ImageReference;
 use seaworthy_yaml::Node;
 
-use super::graph::shares;
-use super::{Container, Object, ObjectSet, Release, Role, Workload, every, image_of_values};
+use super::graph::may_share_namespace;
+use super::{
+    ChartRelease, Container, ContainerKind, Object, ObjectSet, Workload, image_of_values,
+    select_all,
+};
 
 /// The purpose of a workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -91,7 +94,7 @@ impl WorkloadRole {
 
     /// Returns the name for use in messages.
     #[must_use]
-    pub const fn words(self) -> &'static str {
+    pub const fn describe(self) -> &'static str {
         match self {
             Self::Registry => "registry",
             Self::ImageMirror => "image mirror",
@@ -138,11 +141,11 @@ pub(super) fn roles_of(set: &ObjectSet<'_>) -> Vec<(usize, WorkloadRole)> {
         let first = found.len();
         let add = |role| found.push((index, role));
         match set.workload(index) {
-            Some(workload) => of_workload(workload, own).for_each(add),
+            Some(workload) => workload_roles(workload, own).for_each(add),
             None => {
-                let known = of_release(object, own).or_else(|| own_kind(object, own));
+                let known = release_role(object, own).or_else(|| own_kind(object, own));
                 let known = known.or_else(|| role_of_kind(object));
-                let own = || of_values(object, own);
+                let own = || values_roles(object, own);
                 known
                     .map_or_else(own, |role| vec![role])
                     .into_iter()
@@ -156,12 +159,16 @@ pub(super) fn roles_of(set: &ObjectSet<'_>) -> Vec<(usize, WorkloadRole)> {
 }
 
 /// The roles of a workload that keeps running: those of its regular containers and sidecars.
-fn of_workload(
+fn workload_roles(
     workload: Workload<'_, '_>,
     own: &[CustomRole],
 ) -> impl Iterator<Item = WorkloadRole> {
     let containers = workload.pod.containers().filter(move |container| {
-        workload.is_long_running() && matches!(container.role, Role::Regular | Role::Sidecar)
+        workload.is_long_running()
+            && matches!(
+                container.kind,
+                ContainerKind::Regular | ContainerKind::Sidecar
+            )
     });
     containers.filter_map(move |container| {
         let image = container.image?.text();
@@ -183,7 +190,7 @@ fn is_for_another(workload: Workload<'_, '_>, image: &str) -> bool {
     let is_one = |proxy: &&str| path.is_some_and(|path| is_end(proxy, path));
     let is_program = |container: &Container<'_>| {
         let image = container.node.text_at("image");
-        container.role == Role::Regular
+        container.kind == ContainerKind::Regular
             && image.is_some_and(|image| role_of_image(&image).is_none())
     };
     SIDECARS.iter().any(is_one) && workload.pod.containers().any(|it| is_program(&it))
@@ -220,7 +227,7 @@ pub fn operated_groups(image: &str) -> impl Iterator<Item = &'static str> {
 }
 
 /// Returns the role of a Flux, Argo CD or k3s release.
-fn of_release(object: &Object<'_>, own: &[CustomRole]) -> Option<WorkloadRole> {
+fn release_role(object: &Object<'_>, own: &[CustomRole]) -> Option<WorkloadRole> {
     let chart = chart_name(object)?;
     let name = &*chart;
     let own = own.iter().find(|own| &*own.sign == name);
@@ -246,8 +253,8 @@ fn own_kind(object: &Object<'_>, own: &[CustomRole]) -> Option<WorkloadRole> {
 }
 
 /// The roles of a release whose values list its containers.
-fn of_values(object: &Object<'_>, own: &[CustomRole]) -> Vec<WorkloadRole> {
-    let controllers = Release::of(object).map(|release| release.controllers());
+fn values_roles(object: &Object<'_>, own: &[CustomRole]) -> Vec<WorkloadRole> {
+    let controllers = ChartRelease::of(object).map(|release| release.controllers());
     let containers = controllers.into_iter().flatten().flatten();
     let images = containers.filter_map(|container| image_of_values(container.get("image")?));
     images
@@ -295,7 +302,7 @@ pub fn name_charts(objects: &mut [Object<'_>]) {
         let namespace = text("namespace").or_else(|| object.namespace.clone());
         let same = text("name").and_then(|name| charts.get(&name));
         let mut same = same.into_iter().flatten().take(MAX_CHARTS);
-        let found = same.find(|(own, _)| shares(own.as_deref(), namespace.as_deref()));
+        let found = same.find(|(own, _)| may_share_namespace(own.as_deref(), namespace.as_deref()));
         object.chart = found.map(|(_, url)| url.clone());
     }
 }
@@ -319,7 +326,7 @@ pub fn chart_of<'t>(object: &Object<'t>) -> Option<Node<'t>> {
 /// Returns the chart source of an Argo CD Application.
 pub(super) fn source_of<'t>(object: &Object<'t>) -> Option<Node<'t>> {
     let one = object.root.at("/spec/source").into_iter();
-    let mut sources = one.chain(every(object.root, "/spec/sources/*"));
+    let mut sources = one.chain(select_all(object.root, "/spec/sources/*"));
     sources.find(|source| source.get("chart").is_some())
 }
 

@@ -15,12 +15,12 @@ pub struct Selector<'t> {
 #[derive(Clone, Debug)]
 struct Requirement<'t> {
     key: Cow<'t, str>,
-    operator: Operator,
+    operator: SelectorOperator,
     values: Vec<Cow<'t, str>>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Operator {
+enum SelectorOperator {
     In,
     NotIn,
     Exists,
@@ -43,7 +43,7 @@ impl<'t> Selector<'t> {
     /// Like [`Self::new`] for Kyverno, where a value can be a pattern. A pattern only requires the label to exist.
     /// <https://kyverno.io/docs/policy-types/cluster-policy/match-exclude/>
     #[must_use]
-    pub fn of_kyverno(node: Node<'t>) -> Option<Self> {
+    pub fn from_kyverno(node: Node<'t>) -> Option<Self> {
         let mut selector = Self::new(Some(node))?;
         for requirement in &mut selector.requirements {
             if requirement
@@ -51,7 +51,7 @@ impl<'t> Selector<'t> {
                 .iter()
                 .any(|value| value.contains(['*', '?']))
             {
-                requirement.operator = Operator::Exists;
+                requirement.operator = SelectorOperator::Exists;
             }
         }
         Some(selector)
@@ -60,7 +60,7 @@ impl<'t> Selector<'t> {
     /// Parses the plain map of a Service or ReplicationController. Returns `None`, which selects nothing, if it is absent or
     /// empty.
     #[must_use]
-    pub fn of_map(node: Option<Node<'t>>) -> Option<Self> {
+    pub fn from_map(node: Option<Node<'t>>) -> Option<Self> {
         let requirements: Vec<_> = node.into_iter().flat_map(equalities).collect();
         (!requirements.is_empty()).then_some(Self { requirements })
     }
@@ -84,7 +84,7 @@ impl<'t> Selector<'t> {
             return None;
         };
         match &*only.values {
-            [value] if only.operator == Operator::In => Some((&only.key, value)),
+            [value] if only.operator == SelectorOperator::In => Some((&only.key, value)),
             _ => None,
         }
     }
@@ -124,7 +124,7 @@ impl<'t> Selector<'t> {
         self.requirements
             .iter()
             .filter_map(|requirement| match &*requirement.values {
-                [value] if requirement.operator == Operator::In => {
+                [value] if requirement.operator == SelectorOperator::In => {
                     Some((&*requirement.key, &**value))
                 }
                 _ => None,
@@ -137,7 +137,7 @@ fn equalities<'t>(map: Node<'t>) -> impl Iterator<Item = Requirement<'t>> {
     map.entries().filter_map(|value| {
         Some(Requirement {
             key: value.key_text()?,
-            operator: Operator::In,
+            operator: SelectorOperator::In,
             values: vec![value.text()],
         })
     })
@@ -147,14 +147,14 @@ impl<'t> Requirement<'t> {
     /// An item of `matchExpressions`; `None` for one that the API server refuses.
     fn new(expression: Node<'t>) -> Option<Self> {
         let operator = match &*expression.get("operator")?.text() {
-            "In" => Operator::In,
-            "NotIn" => Operator::NotIn,
-            "Exists" => Operator::Exists,
-            "DoesNotExist" => Operator::DoesNotExist,
+            "In" => SelectorOperator::In,
+            "NotIn" => SelectorOperator::NotIn,
+            "Exists" => SelectorOperator::Exists,
+            "DoesNotExist" => SelectorOperator::DoesNotExist,
             _ => return None,
         };
         let values: Vec<_> = expression.items_at("values").map(Node::text).collect();
-        let wants_values = matches!(operator, Operator::In | Operator::NotIn);
+        let wants_values = matches!(operator, SelectorOperator::In | SelectorOperator::NotIn);
         (wants_values != values.is_empty()).then_some(Self {
             key: expression.get("key")?.text(),
             operator,
@@ -170,10 +170,10 @@ impl<'t> Requirement<'t> {
                 .is_some_and(|value| self.values.contains(value))
         };
         match self.operator {
-            Operator::In => is_listed(),
-            Operator::NotIn => !is_listed(),
-            Operator::Exists => value.is_some(),
-            Operator::DoesNotExist => value.is_none(),
+            SelectorOperator::In => is_listed(),
+            SelectorOperator::NotIn => !is_listed(),
+            SelectorOperator::Exists => value.is_some(),
+            SelectorOperator::DoesNotExist => value.is_none(),
         }
     }
 }
@@ -189,7 +189,7 @@ mod tests {
         let tree = Tree::from_yaml(text);
         let node = tree.root();
         let selector = if plain {
-            Selector::of_map(node)
+            Selector::from_map(node)
         } else {
             Selector::new(node)
         };

@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use rustc_hash::FxHashMap;
 use seaworthy_api::validation::Invalid;
-use seaworthy_api::{CustomKinds, Fault, OperatorKind, Problem, SchemaLookup, Validation};
+use seaworthy_api::{CustomKinds, Fault, FaultKind, OperatorKind, SchemaLookup, Validation};
 use seaworthy_base::span::SourceId;
 use seaworthy_yaml::{Document, Node};
 
@@ -14,7 +14,7 @@ use super::change::Comparison;
 use super::component::{
     Component, ComponentViews, {self},
 };
-use super::graph::{Graph, Index};
+use super::graph::{Graph, GraphIndex};
 use super::{Cluster, Object, PodSpec, Workload};
 
 /// The objects that are applied together to one cluster: a rendered chart, a built overlay, or a directory.
@@ -55,7 +55,7 @@ pub struct ObjectSet<'t> {
     verdicts: OnceLock<Vec<Validation<'t>>>,
     /// The control-plane components, computed on first use.
     components: OnceLock<Vec<Component<'t>>>,
-    index: Index<'t>,
+    index: GraphIndex<'t>,
     over_budget: Mutex<BTreeMap<SourceId, String>>,
 }
 
@@ -188,7 +188,7 @@ impl<'t> ObjectSet<'t> {
         if verdict
             .faults
             .iter()
-            .any(|fault| matches!(fault.problem, Problem::OverBudget))
+            .any(|fault| matches!(fault.problem, FaultKind::OverBudget))
         {
             self.add_over_budget(object.source, format!("the schema of `{kind}`"));
         }
@@ -205,7 +205,7 @@ impl<'t> ObjectSet<'t> {
         let objects = self.objects.iter().zip(verdicts);
         objects.flat_map(|(object, verdict)| {
             let unknown = verdict.faults.iter().map(|fault| &fault.problem);
-            let unknown = unknown.filter(|problem| matches!(problem, Problem::NotEvaluated));
+            let unknown = unknown.filter(|problem| matches!(problem, FaultKind::NotEvaluated));
             unknown.map(|_| object.source)
         })
     }
@@ -231,7 +231,8 @@ impl<'t> ObjectSet<'t> {
 
     /// Returns all control-plane and node components. Objects added after the first call are not seen.
     pub fn components(&self) -> &[Component<'t>] {
-        self.components.get_or_init(|| component::of_set(self))
+        self.components
+            .get_or_init(|| component::components_of(self))
     }
 
     /// Every instance of one component.

@@ -5,7 +5,7 @@ use seaworthy_base::value::ImageReference;
 use seaworthy_yaml::{Kind, Node};
 
 use super::graph::{Reference, references};
-use super::{Container, Object, Role};
+use super::{Container, ContainerKind, Object};
 
 /// An object that starts pods, including custom resources.
 #[derive(Clone, Copy, Debug)]
@@ -137,10 +137,10 @@ impl<'t> PodSpec<'t> {
                 _,
             ) => root.at("/spec/template"),
             ("argoproj.io", "Workflow" | "WorkflowTemplate" | "ClusterWorkflowTemplate") => {
-                return Self::of_workflow(root.get("spec")?);
+                return Self::from_workflow(root.get("spec")?);
             }
             ("argoproj.io", "CronWorkflow") => {
-                return Self::of_workflow(root.at("/spec/workflowSpec")?);
+                return Self::from_workflow(root.at("/spec/workflowSpec")?);
             }
             _ => None,
         };
@@ -151,7 +151,7 @@ impl<'t> PodSpec<'t> {
 
     /// Returns the pod settings of an Argo workflow, whose `spec` has fields such as `serviceAccountName` and `volumes`. A
     /// workflow without an entrypoint does not run, or gets its settings from a template.
-    fn of_workflow(spec: Node<'t>) -> Option<Self> {
+    fn from_workflow(spec: Node<'t>) -> Option<Self> {
         spec.get("entrypoint")
             .map(|_| Self::new(spec.get("podMetadata"), spec))
     }
@@ -186,7 +186,7 @@ impl<'t> PodSpec<'t> {
             containers.extend(nodes.map(|node| Container {
                 node,
                 image: node.get("image"),
-                role: role_of(node, list),
+                kind: container_kind(node, list),
             }));
         }
         let mut once = SeenNodes::default();
@@ -215,12 +215,13 @@ impl<'t> PodSpec<'t> {
     /// The containers that run as long as the pod does: regular ones and sidecars.
     pub fn running_containers(&self) -> impl Iterator<Item = Container<'t>> + Clone {
         self.containers()
-            .filter(|it| matches!(it.role, Role::Regular | Role::Sidecar))
+            .filter(|it| matches!(it.kind, ContainerKind::Regular | ContainerKind::Sidecar))
     }
 
     /// The containers listed under `containers`.
     pub fn regular_containers(&self) -> impl Iterator<Item = Container<'t>> + Clone {
-        self.containers().filter(|it| it.role == Role::Regular)
+        self.containers()
+            .filter(|it| it.kind == ContainerKind::Regular)
     }
 
     /// The `image` of each container.
@@ -279,14 +280,14 @@ impl SeenNodes {
     }
 }
 
-fn role_of(container: Node<'_>, list: &str) -> Role {
+fn container_kind(container: Node<'_>, list: &str) -> ContainerKind {
     let restarts = || container.text_at("restartPolicy").as_deref() == Some("Always");
     match list {
-        "ephemeralContainers" => Role::Ephemeral,
+        "ephemeralContainers" => ContainerKind::Ephemeral,
         // KEP-753: an init container that is always restarted runs beside the others.
-        "initContainers" if restarts() => Role::Sidecar,
-        "initContainers" => Role::Init,
-        _ => Role::Regular,
+        "initContainers" if restarts() => ContainerKind::Sidecar,
+        "initContainers" => ContainerKind::Init,
+        _ => ContainerKind::Regular,
     }
 }
 

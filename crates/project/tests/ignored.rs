@@ -128,7 +128,7 @@ fn an_excluded_path_that_is_named_is_accounted_for() {
     let reason = "matches an exclude pattern".to_owned();
     assert_eq!(
         disk.skipped(&found),
-        [("vendor/x.yaml".to_owned(), Outcome::Nothing, reason)]
+        [("vendor/x.yaml".to_owned(), Outcome::Empty, reason)]
     );
 }
 

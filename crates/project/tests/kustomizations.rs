@@ -107,8 +107,8 @@ fn generator_inputs_are_skipped() {
     assert_eq!(
         skipped,
         [
-            ("prod/app.yaml", Outcome::Nothing),
-            ("prod/boards/main.json", Outcome::Nothing)
+            ("prod/app.yaml", Outcome::Empty),
+            ("prod/boards/main.json", Outcome::Empty)
         ]
     );
 }

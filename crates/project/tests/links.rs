@@ -1,6 +1,6 @@
 //! Links, and where they lead.
 
-use seaworthy_base::files::Fault;
+use seaworthy_base::files::ReadErrorKind;
 use seaworthy_base::finding::Outcome;
 
 use crate::{Disk, POD};
@@ -46,7 +46,7 @@ fn a_link_to_a_directory_around_it_is_named_and_not_followed() {
     assert_eq!(disk.names(&found), ["case/manifest.yaml"]);
     let reason = "link to one of its own parent directories: not followed";
     let skipped = ["case/again", "case/self"]
-        .map(|path| (path.to_owned(), Outcome::Nothing, reason.to_owned()));
+        .map(|path| (path.to_owned(), Outcome::Empty, reason.to_owned()));
     assert_eq!(disk.skipped(&found), skipped);
 }
 
@@ -81,7 +81,7 @@ fn dangling_and_cyclic_links_are_reported() {
         error.message,
         "is a link to `gone.yaml`, which does not exist"
     );
-    assert_eq!(error.fault, Fault::Input);
+    assert_eq!(error.fault, ReadErrorKind::Input);
 
     let disk = Disk::new(&[]);
     disk.link("m.yaml", "b.yaml");
@@ -89,7 +89,7 @@ fn dangling_and_cyclic_links_are_reported() {
     let found = disk.discover();
     assert_eq!(disk.names(&found), ["b.yaml", "m.yaml"]);
     let error = found.sources[0].read().unwrap_err();
-    assert_eq!(error.fault, Fault::Input);
+    assert_eq!(error.fault, ReadErrorKind::Input);
     assert!(
         error
             .message

@@ -5,7 +5,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::os::unix::net::UnixListener;
 use std::process::Command;
 
-use seaworthy_base::files::Fault;
+use seaworthy_base::files::ReadErrorKind;
 use seaworthy_testing::needs_file_permissions;
 
 use crate::{Disk, POD};
@@ -39,7 +39,7 @@ fn an_endless_device_is_not_read() {
         error.message,
         "is a link to `/dev/zero`, a character device, not a regular file"
     );
-    assert_eq!(error.fault, Fault::Input);
+    assert_eq!(error.fault, ReadErrorKind::Input);
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn denied_access_is_a_system_error() {
     assert_eq!(disk.names(&found), ["b.yaml"]);
     let error = found.sources[0].read().unwrap_err();
     assert_eq!(error.message, "cannot be opened: permission denied");
-    assert_eq!(error.fault, Fault::Machine);
+    assert_eq!(error.fault, ReadErrorKind::Machine);
     assert_eq!(disk.below(&found.unlisted[0].path), "secret");
     assert_eq!(
         found.unlisted[0].error.message,
@@ -92,7 +92,7 @@ fn a_file_that_opens_but_cannot_be_read_says_so() {
     disk.link("m.yaml", "/proc/self/mem");
     let error = seaworthy_project::source::read_file(&disk.path("m.yaml")).unwrap_err();
     assert!(error.message.starts_with("cannot be read: "), "{error}");
-    assert_eq!(error.fault, Fault::Machine);
+    assert_eq!(error.fault, ReadErrorKind::Machine);
 }
 
 #[test]

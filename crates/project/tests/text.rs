@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use seaworthy_base::files::{Fault, ReadError};
+use seaworthy_base::files::{ReadError, ReadErrorKind};
 use seaworthy_base::finding::Position;
 use seaworthy_project::source::{MAX_BYTES, read_text};
 
@@ -81,7 +81,7 @@ fn latin1_says_which_byte_and_how_to_convert_it() {
     let error = refusal(b"a: 1\nb: \xc3\xa9 Stra\xdfe \xe9\nc: 2\n");
     assert_eq!(error.message, "is not valid UTF-8: byte 0xDF is unexpected");
     assert!(error.help.unwrap().contains("iconv -f latin1"));
-    assert_eq!(error.fault, Fault::Input);
+    assert_eq!(error.fault, ReadErrorKind::Input);
     let spot = error.spot.unwrap();
     let position = |byte, column| Position {
         byte,
@@ -124,5 +124,5 @@ fn oversized_files_are_not_read() {
     file.set_len(MAX_BYTES + (44 << 20)).unwrap();
     let error = disk.refusal();
     assert_eq!(error.message, "is 300 MiB; the size limit is 256 MiB");
-    assert_eq!(error.fault, Fault::Input);
+    assert_eq!(error.fault, ReadErrorKind::Input);
 }

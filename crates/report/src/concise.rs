@@ -4,9 +4,9 @@ use std::io;
 
 use seaworthy_base::finding::Report;
 
-use super::fold::{Item, fold};
+use super::fold::{FoldedItem, fold};
 use super::paint::Paint;
-use super::topic::Topic;
+use super::topic::TopicGroup;
 use super::{View, ending, severity_word, title, visible};
 
 /// Writes the findings, then the counts and what was covered.
@@ -14,15 +14,15 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
     let paint = Paint::new(view.color);
     for item in fold(report, view) {
         match item {
-            Item::Topic(topic) => write_topic(&topic, paint, out)?,
-            Item::More(more) => writeln!(out, "{more}")?,
+            FoldedItem::Topic(topic) => write_topic(&topic, paint, out)?,
+            FoldedItem::More(more) => writeln!(out, "{more}")?,
         }
     }
     ending::write_tables(report, view, out)?;
     ending::write_ending_with_next_step(report, view, out)
 }
 
-fn write_topic(topic: &Topic<'_>, paint: Paint, out: &mut dyn io::Write) -> io::Result<()> {
+fn write_topic(topic: &TopicGroup<'_>, paint: Paint, out: &mut dyn io::Write) -> io::Result<()> {
     let finding = topic.lead;
     let place = &finding.place;
     write!(
@@ -52,7 +52,7 @@ fn write_topic(topic: &Topic<'_>, paint: Paint, out: &mut dyn io::Write) -> io::
 }
 
 /// `host-ipc; host-path-volume in line 34`: the other rules of a topic, and where, unless it is in the line already named.
-fn also(topic: &Topic<'_>) -> String {
+fn also(topic: &TopicGroup<'_>) -> String {
     let line = topic.lead.place.start.line;
     let mut parts: Vec<String> = Vec::new();
     for also in topic.also() {

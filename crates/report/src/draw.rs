@@ -16,13 +16,13 @@ use super::snippet::{Mark, Snippet, snippets};
 
 /// A finding as miette wants it: one source, in which the snippets follow each other.
 #[derive(Debug)]
-pub(super) struct Block {
+pub(super) struct DrawnFinding {
     severity: Severity,
     /// Each with the byte at which it begins in that source.
     snippets: Vec<(usize, Snippet)>,
 }
 
-impl Block {
+impl DrawnFinding {
     /// A place in the color of a severity, and other places.
     pub(super) fn new(
         severity: Severity,
@@ -72,13 +72,13 @@ impl Block {
     }
 }
 
-fn handler(block: &Block, view: &View) -> GraphicalReportHandler {
+fn handler(block: &DrawnFinding, view: &View) -> GraphicalReportHandler {
     GraphicalReportHandler::new_themed(theme(block, view))
         .with_wrap_lines(false)
         .without_syntax_highlighting()
 }
 
-fn theme(block: &Block, view: &View) -> GraphicalTheme {
+fn theme(block: &DrawnFinding, view: &View) -> GraphicalTheme {
     let styles = if view.color {
         colors(block.severity, block)
     } else {
@@ -91,7 +91,7 @@ fn theme(block: &Block, view: &View) -> GraphicalTheme {
 }
 
 /// The place of the finding in the color of its severity, other places in blue.
-fn colors(severity: Severity, block: &Block) -> ThemeStyles {
+fn colors(severity: Severity, block: &DrawnFinding) -> ThemeStyles {
     let ansi = ThemeStyles::ansi();
     let [error, warning, advice] =
         [ansi.error, ansi.warning, ansi.advice].map(|style| style.bold());
@@ -122,15 +122,15 @@ fn line_width(view: &View) -> usize {
     width.clamp(40, 200) - GUTTER
 }
 
-impl fmt::Display for Block {
+impl fmt::Display for DrawnFinding {
     fn fmt(&self, _: &mut fmt::Formatter<'_>) -> fmt::Result {
         Ok(())
     }
 }
 
-impl std::error::Error for Block {}
+impl std::error::Error for DrawnFinding {}
 
-impl Diagnostic for Block {
+impl Diagnostic for DrawnFinding {
     fn severity(&self) -> Option<miette::Severity> {
         Some(match self.severity {
             Severity::Error => miette::Severity::Error,
@@ -158,7 +158,7 @@ fn label((at, mark): (usize, &Mark)) -> LabeledSpan {
     }
 }
 
-impl SourceCode for Block {
+impl SourceCode for DrawnFinding {
     /// Returns the snippet around a label. Without context lines, miette expects the label's position in its file.
     fn read_span<'a>(
         &'a self,

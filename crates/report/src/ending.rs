@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::io;
 
 use seaworthy_base::finding::{
-    Applicability, Coverage, Entry, FileSetInfo, Finding, Hidden, Outcome, Reason, Report,
+    Applicability, Coverage, FileCoverage, FileSetInfo, Finding, Hidden, Outcome, Reason, Report,
     ResolvedLocation, Severity, Suppression, SuppressionKind,
 };
 
@@ -124,7 +124,7 @@ fn write_summary(report: &Report, view: &View, out: &mut dyn io::Write) -> io::R
     let paint = Paint::new(view.color);
     let coverage = &report.coverage;
     let unread = coverage.entries.iter().filter(|entry| {
-        entry.outcome == Outcome::NotUnderstood && !view.show.contains(&Show::Coverage)
+        entry.outcome == Outcome::NotChecked && !view.show.contains(&Show::Coverage)
     });
     // Each reason is named once before any is repeated. Hidden directories come last.
     let mut counts: BTreeMap<_, usize> = BTreeMap::new();
@@ -167,7 +167,7 @@ fn write_summary(report: &Report, view: &View, out: &mut dyn io::Write) -> io::R
         hidden = format!(" {}", paint.dim(&format!("({hidden})")));
     }
     let covered = covered(coverage);
-    let is_covered = coverage.objects() > 0 && coverage.count(Outcome::NotUnderstood) == 0;
+    let is_covered = coverage.objects() > 0 && coverage.count(Outcome::NotChecked) == 0;
     match found(&printed, paint).as_str() {
         "" if is_covered => writeln!(out, "{} {covered}{hidden}", paint.good("no findings:")),
         "" if coverage.objects() == 0 && hidden.is_empty() => writeln!(out, "{covered}"),
@@ -264,8 +264,8 @@ fn covered(coverage: &Coverage) -> String {
             counted(coverage.count(Outcome::Linted), "file")
         ),
     }];
-    let nothing = coverage.count(Outcome::Nothing);
-    let not_understood = coverage.count(Outcome::NotUnderstood);
+    let nothing = coverage.count(Outcome::Empty);
+    let not_understood = coverage.count(Outcome::NotChecked);
     if coverage.objects() == 0 && nothing > 0 {
         let verb = if nothing == 1 { "holds" } else { "hold" };
         parts.push(format!(
@@ -346,7 +346,7 @@ fn write_sets(sets: &[FileSetInfo], out: &mut dyn io::Write) -> io::Result<()> {
 
 /// Lists all inputs by outcome and reason. Those that could not be checked come last, next to the counts.
 fn write_coverage(coverage: &Coverage, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
-    let mut groups: BTreeMap<(u8, String), Vec<&Entry>> = BTreeMap::new();
+    let mut groups: BTreeMap<(u8, String), Vec<&FileCoverage>> = BTreeMap::new();
     for entry in &coverage.entries {
         groups.entry(group_of(entry)).or_default().push(entry);
     }
@@ -357,8 +357,8 @@ fn write_coverage(coverage: &Coverage, view: &View, out: &mut dyn io::Write) -> 
         };
         let (outcome, why) = match first.outcome {
             Outcome::Linted => (paint.good("checked together"), &alike),
-            Outcome::Nothing => ("other files".to_owned(), reason(&entries, &alike)),
-            Outcome::NotUnderstood => {
+            Outcome::Empty => ("other files".to_owned(), reason(&entries, &alike)),
+            Outcome::NotChecked => {
                 let words = paint.severity(Severity::Warning, "not checked");
                 (words, reason(&entries, &alike))
             }
@@ -374,22 +374,22 @@ fn write_coverage(coverage: &Coverage, view: &View, out: &mut dyn io::Write) -> 
 }
 
 /// The place of the entry's group among the others, and what its entries have in common.
-fn group_of(entry: &Entry) -> (u8, String) {
+fn group_of(entry: &FileCoverage) -> (u8, String) {
     match entry.outcome {
         Outcome::Linted => (0, entry.set.to_string()),
-        Outcome::Nothing => (1, entry.shared_reason()),
-        Outcome::NotUnderstood => (2, entry.shared_reason()),
+        Outcome::Empty => (1, entry.shared_reason()),
+        Outcome::NotChecked => (2, entry.shared_reason()),
     }
 }
 
-fn reason<'a>(entries: &[&'a Entry], alike: &'a String) -> &'a String {
+fn reason<'a>(entries: &[&'a FileCoverage], alike: &'a String) -> &'a String {
     match entries {
         [one] => &one.reason,
         _ => alike,
     }
 }
 
-fn write_entry(entry: &Entry, paint: Paint, out: &mut dyn io::Write) -> io::Result<()> {
+fn write_entry(entry: &FileCoverage, paint: Paint, out: &mut dyn io::Write) -> io::Result<()> {
     write!(out, "  {}", visible::line(&entry.path))?;
     if entry.objects > 0 {
         write!(out, "  {}", paint.dim(&counted(entry.objects, "object")))?;

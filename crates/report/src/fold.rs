@@ -7,7 +7,7 @@ use std::fmt;
 use seaworthy_base::finding::Report;
 
 use super::topic::{
-    Topic, {self},
+    TopicGroup, {self},
 };
 use super::{View, counted, shown, title};
 
@@ -18,9 +18,9 @@ const SHORT: usize = 10;
 const SHOWN: usize = 3;
 
 /// An entry of the list.
-pub(super) enum Item<'a> {
+pub(super) enum FoldedItem<'a> {
     /// A finding, with the others of its topic in the same object.
-    Topic(Topic<'a>),
+    Topic(TopicGroup<'a>),
     /// The remaining entries of the rule above.
     More(More),
 }
@@ -32,18 +32,18 @@ pub(super) struct More {
 }
 
 /// Returns the entries. A long list starts with the errors, and within each severity with the rules that report least.
-pub(super) fn fold<'a>(report: &'a Report, view: &View) -> Vec<Item<'a>> {
+pub(super) fn fold<'a>(report: &'a Report, view: &View) -> Vec<FoldedItem<'a>> {
     let findings: Vec<_> = shown(report, view).collect();
     if view.all {
         return findings
             .into_iter()
-            .map(Topic::of)
-            .map(Item::Topic)
+            .map(TopicGroup::of)
+            .map(FoldedItem::Topic)
             .collect();
     }
     let topics = topic::gather(&findings);
     if topics.len() <= SHORT {
-        return topics.into_iter().map(Item::Topic).collect();
+        return topics.into_iter().map(FoldedItem::Topic).collect();
     }
     let mut by_rule: HashMap<_, Vec<_>> = HashMap::new();
     for topic in topics {
@@ -67,17 +67,17 @@ pub(super) fn fold<'a>(report: &'a Report, view: &View) -> Vec<Item<'a>> {
         } else {
             topics.len()
         });
-        items.extend(topics.into_iter().map(Item::Topic));
+        items.extend(topics.into_iter().map(FoldedItem::Topic));
         let paths: Vec<_> = rest
             .iter()
-            .flat_map(Topic::findings)
+            .flat_map(TopicGroup::findings)
             .map(|finding| &finding.place.path)
             .collect();
         let more = More {
             findings: paths.len(),
             files: BTreeSet::from_iter(paths).len(),
         };
-        items.extend((more.findings > 0).then_some(Item::More(more)));
+        items.extend((more.findings > 0).then_some(FoldedItem::More(more)));
     }
     items
 }

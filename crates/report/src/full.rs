@@ -5,10 +5,10 @@ use std::io;
 
 use seaworthy_base::finding::{Finding, Problem, Report, Severity};
 
-use super::draw::Block;
-use super::fold::{Item, fold};
+use super::draw::DrawnFinding;
+use super::fold::{FoldedItem, fold};
 use super::paint::Paint;
-use super::topic::Topic;
+use super::topic::TopicGroup;
 use super::wrap::wrap;
 use super::{STDIN, View, ending, severity_word, title, visible};
 
@@ -23,8 +23,8 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
     let mut printed = AlreadyPrinted::default();
     for item in fold(report, view) {
         match item {
-            Item::Topic(topic) => write_topic(&topic, view, &mut printed, out)?,
-            Item::More(more) => writeln!(out, "{more}")?,
+            FoldedItem::Topic(topic) => write_topic(&topic, view, &mut printed, out)?,
+            FoldedItem::More(more) => writeln!(out, "{more}")?,
         }
         writeln!(out)?;
     }
@@ -55,7 +55,7 @@ impl<'a> AlreadyPrinted<'a> {
 }
 
 fn write_topic<'a>(
-    topic: &Topic<'a>,
+    topic: &TopicGroup<'a>,
     view: &View,
     printed: &mut AlreadyPrinted<'a>,
     out: &mut dyn io::Write,
@@ -65,7 +65,7 @@ fn write_topic<'a>(
     write_message(finding.severity, Some(finding), &finding.message, view, out)?;
     let related = finding.related.iter().cloned().chain(topic.near());
     let related: Vec<_> = related.take(RELATED).collect();
-    let block = Block::new(finding.severity, &finding.place, &related, view);
+    let block = DrawnFinding::new(finding.severity, &finding.place, &related, view);
     block.write(view, out)?;
     let left_out = finding.related.len().saturating_sub(RELATED);
     if left_out > 0 {
@@ -130,7 +130,7 @@ fn rendered(finding: &Finding) -> Option<String> {
 }
 
 /// One line for each other place of the topic.
-fn write_also(topic: &Topic<'_>, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
+fn write_also(topic: &TopicGroup<'_>, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
     let paint = Paint::new(view.color);
     let mut also = topic.also();
     let left_out = also.split_off(ALSO.min(also.len()));
@@ -198,7 +198,7 @@ pub(super) fn write_problem(
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
     write_message(Severity::Error, None, &problem.message, view, out)?;
-    let block = Block::new(Severity::Error, &problem.place, &problem.related, view);
+    let block = DrawnFinding::new(Severity::Error, &problem.place, &problem.related, view);
     block.write(view, out)?;
     match &problem.help {
         Some(help) => write_help(help, block.gutter(), view, out),

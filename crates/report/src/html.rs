@@ -68,7 +68,7 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
 fn write_not_understood(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
     let entries = report.coverage.entries.iter();
     let mut entries = entries
-        .filter(|entry| entry.outcome == Outcome::NotUnderstood)
+        .filter(|entry| entry.outcome == Outcome::NotChecked)
         .peekable();
     if entries.peek().is_none() {
         return Ok(());

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::io;
 
 use seaworthy_base::finding::{
-    ApiServerAction, Applicability, Confidence, Coverage, Edit, Entry, Finding, Fix, Hidden,
+    ApiServerAction, Applicability, Confidence, Coverage, Edit, FileCoverage, Finding, Fix, Hidden,
     ObjectName, Outcome, Position, Related, Report, ResolvedLocation, Severity, Suppression,
 };
 use serde::Serialize;
@@ -19,7 +19,7 @@ const VERSION: u32 = 1;
 
 /// Writes the shown findings, what was covered, and the counts.
 pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
-    let document = Document {
+    let document = JsonReport {
         version: VERSION,
         findings: finding_rows(report, view).collect(),
         coverage: coverage_row(&report.coverage),
@@ -31,7 +31,7 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
 /// Writes each shown finding in a line of its own, with the version of its shape.
 pub(super) fn write_lines(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
     for finding in finding_rows(report, view) {
-        let line = Line {
+        let line = JsonLine {
             version: VERSION,
             finding,
         };
@@ -43,7 +43,7 @@ pub(super) fn write_lines(report: &Report, view: &View, out: &mut dyn io::Write)
 
 /// The whole document.
 #[derive(Serialize)]
-struct Document<'a> {
+struct JsonReport<'a> {
     /// The version of the report format.
     version: u32,
     /// Sorted by path, place and rule.
@@ -84,7 +84,7 @@ struct HiddenRow<'a> {
 
 /// A line of `json-lines`.
 #[derive(Serialize)]
-struct Line<'a> {
+struct JsonLine<'a> {
     version: u32,
     #[serde(flatten)]
     finding: FindingRow<'a>,
@@ -113,7 +113,7 @@ struct FindingRow<'a> {
     url: Option<&'a str>,
     /// The primary location.
     #[serde(flatten)]
-    at: At<'a>,
+    at: JsonRange<'a>,
     /// JSON pointer (RFC 6901) of the field inside the object.
     pointer: &'a str,
     /// The object it is about, or null.
@@ -136,7 +136,7 @@ struct FindingRow<'a> {
 
 /// A range of a file. `path` is `<stdin>` for standard input.
 #[derive(Serialize)]
-struct At<'a> {
+struct JsonRange<'a> {
     path: &'a str,
     /// The first character. `byte` counts from 0, the others from 1: `column` characters, `utf16` code units, `utf8` bytes of the line.
     start: Position,
@@ -147,7 +147,7 @@ struct At<'a> {
 #[derive(Serialize)]
 struct LabelRow<'a> {
     #[serde(flatten)]
-    at: At<'a>,
+    at: JsonRange<'a>,
     /// The message; can be empty.
     message: &'a str,
 }
@@ -166,7 +166,7 @@ struct FixRow<'a> {
 struct EditRow<'a> {
     /// The range to replace; empty for an insertion.
     #[serde(flatten)]
-    at: At<'a>,
+    at: JsonRange<'a>,
     /// The new text.
     text: &'a str,
 }
@@ -174,7 +174,7 @@ struct EditRow<'a> {
 #[derive(Serialize)]
 struct SuppressionRow<'a> {
     #[serde(flatten)]
-    at: At<'a>,
+    at: JsonRange<'a>,
     /// The user's reason; can be empty.
     reason: &'a str,
     /// The other linter that it was written for, or null.
@@ -256,8 +256,8 @@ fn hidden_row(hidden: &Hidden) -> HiddenRow<'_> {
     }
 }
 
-fn at(place: &ResolvedLocation) -> At<'_> {
-    At {
+fn at(place: &ResolvedLocation) -> JsonRange<'_> {
+    JsonRange {
         path: &place.path,
         start: place.start,
         end: place.end,
@@ -305,13 +305,13 @@ fn coverage_row(coverage: &Coverage) -> CoverageRow<'_> {
     }
 }
 
-fn skipped_row(entry: &Entry) -> SkippedRow<'_> {
+fn skipped_row(entry: &FileCoverage) -> SkippedRow<'_> {
     SkippedRow {
         path: &entry.path,
         outcome: match entry.outcome {
             Outcome::Linted => "linted",
-            Outcome::Nothing => "nothing",
-            Outcome::NotUnderstood => "not-understood",
+            Outcome::Empty => "nothing",
+            Outcome::NotChecked => "not-understood",
         },
         reason: &entry.reason,
     }

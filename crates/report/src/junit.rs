@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::io;
 
-use seaworthy_base::finding::{Entry, Finding, Outcome, Report};
+use seaworthy_base::finding::{FileCoverage, Finding, Outcome, Report};
 
 use super::{View, by_file, ending, message_with_template, severity_word, title, xml};
 
@@ -14,7 +14,7 @@ use super::{View, by_file, ending, message_with_template, severity_word, title, 
 pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
     let mut suites: BTreeMap<&str, Suite<'_>> = BTreeMap::new();
     let entries = report.coverage.entries.iter();
-    for entry in entries.filter(|entry| entry.outcome != Outcome::Nothing) {
+    for entry in entries.filter(|entry| entry.outcome != Outcome::Empty) {
         suites.entry(&entry.path).or_default().entry = Some(entry);
     }
     for (path, findings) in by_file(report, view) {
@@ -37,7 +37,7 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
 #[derive(Default)]
 struct Suite<'a> {
     findings: Vec<&'a Finding>,
-    entry: Option<&'a Entry>,
+    entry: Option<&'a FileCoverage>,
 }
 
 impl Suite<'_> {
@@ -58,9 +58,9 @@ impl Suite<'_> {
         }
     }
 
-    fn not_understood(&self) -> Option<&Entry> {
+    fn not_understood(&self) -> Option<&FileCoverage> {
         self.entry
-            .filter(|entry| entry.outcome == Outcome::NotUnderstood)
+            .filter(|entry| entry.outcome == Outcome::NotChecked)
     }
 }
 

@@ -16,7 +16,7 @@ use super::{
 /// Writes the shown findings.
 pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
     let findings = shown(report, view).filter(|finding| finding.hidden.is_none());
-    let document = Document {
+    let document = DiagnosticResult {
         source: without_empty(json!({"name": "seaworthy", "url": HOME})),
         diagnostics: findings.map(|it| Lazy(move || diagnostic(it))).collect(),
     };
@@ -24,7 +24,7 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
 }
 
 #[derive(Serialize)]
-struct Document<D> {
+struct DiagnosticResult<D> {
     source: Value,
     diagnostics: Vec<D>,
 }

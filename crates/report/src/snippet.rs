@@ -43,7 +43,7 @@ pub(super) struct Mark {
 }
 
 /// A marked range of a line as it is in the file. One that goes on in the next line ends with the first.
-struct Target<'a> {
+struct LineRange<'a> {
     place: &'a ResolvedLocation,
     message: &'a str,
     order: usize,
@@ -51,9 +51,9 @@ struct Target<'a> {
 }
 
 /// A line and what is marked in it.
-struct Row<'a> {
+struct MarkedLine<'a> {
     text: &'a str,
-    targets: Vec<Target<'a>>,
+    targets: Vec<LineRange<'a>>,
 }
 
 /// Returns the snippets of a location and its related locations, in that order. Lines are cut to `width` characters.
@@ -62,7 +62,7 @@ pub(super) fn snippets(
     related: &[Related],
     width: usize,
 ) -> Vec<Snippet> {
-    let mut files: Vec<(&str, BTreeMap<u32, Row<'_>>)> = Vec::new();
+    let mut files: Vec<(&str, BTreeMap<u32, MarkedLine<'_>>)> = Vec::new();
     let others = related.iter();
     let others = others.map(|related| (&related.place, related.message.as_str()));
     for (order, (place, message)) in std::iter::once((place, "")).chain(others).enumerate() {
@@ -86,7 +86,7 @@ pub(super) fn snippets(
 
 /// Adds a place, and the lines around it, to the lines of its file.
 fn mark<'a>(
-    rows: &mut BTreeMap<u32, Row<'a>>,
+    rows: &mut BTreeMap<u32, MarkedLine<'a>>,
     place: &'a ResolvedLocation,
     message: &'a str,
     order: usize,
@@ -100,14 +100,14 @@ fn mark<'a>(
     let around = marked.saturating_sub(CONTEXT)..(marked + CONTEXT + 1).min(lines.len());
     for (index, &(offset, text)) in lines.iter().enumerate().take(around.end).skip(around.start) {
         let number = excerpt.line.max(1).saturating_add(index as u32);
-        let row = rows.entry(number).or_insert_with(|| Row {
+        let row = rows.entry(number).or_insert_with(|| MarkedLine {
             text,
             targets: Vec::new(),
         });
         if index == marked {
             let start = snapped(row.text, span.start - offset);
             let end = snapped(row.text, span.end - offset);
-            row.targets.push(Target {
+            row.targets.push(LineRange {
                 place,
                 message,
                 order,
@@ -149,7 +149,7 @@ fn lines(text: &str) -> Vec<(usize, &str)> {
 }
 
 /// Makes one snippet per run of lines, plus one for each label that is too far away in its line.
-fn cut(path: &str, rows: BTreeMap<u32, Row<'_>>, width: usize) -> Vec<Snippet> {
+fn cut(path: &str, rows: BTreeMap<u32, MarkedLine<'_>>, width: usize) -> Vec<Snippet> {
     let mut snippets: Vec<Snippet> = Vec::new();
     let mut far = Vec::new();
     let mut next = 0;
@@ -180,7 +180,7 @@ fn empty(path: &str, line: u32) -> Snippet {
 }
 
 /// Adds what fits of a line to a snippet, and returns the line again when marks of it did not fit.
-fn push<'a>(snippet: &mut Snippet, row: Row<'a>, width: usize) -> Option<Row<'a>> {
+fn push<'a>(snippet: &mut Snippet, row: MarkedLine<'a>, width: usize) -> Option<MarkedLine<'a>> {
     let part = part(&row, width);
     if part.start > 0 {
         snippet.text.push('…');
@@ -202,7 +202,7 @@ fn push<'a>(snippet: &mut Snippet, row: Row<'a>, width: usize) -> Option<Row<'a>
         line: target.place.start.line.max(1),
         column: target.place.start.column.max(1),
     }));
-    (!far.is_empty()).then_some(Row {
+    (!far.is_empty()).then_some(MarkedLine {
         text: row.text,
         targets: far,
     })
@@ -210,15 +210,15 @@ fn push<'a>(snippet: &mut Snippet, row: Row<'a>, width: usize) -> Option<Row<'a>
 
 /// The marks that can be drawn below one part of a line, and the others: too far away, or over one of the first.
 fn apart<'a>(
-    mut targets: Vec<Target<'a>>,
+    mut targets: Vec<LineRange<'a>>,
     part: &Range<usize>,
-) -> (Vec<Target<'a>>, Vec<Target<'a>>) {
+) -> (Vec<LineRange<'a>>, Vec<LineRange<'a>>) {
     targets.sort_by_key(|target| target.order);
-    let (mut near, mut far): (Vec<Target<'_>>, Vec<_>) = Default::default();
+    let (mut near, mut far): (Vec<LineRange<'_>>, Vec<_>) = Default::default();
     for target in targets {
         let range = &target.range;
         let inside = part.start <= range.start && range.start <= part.end;
-        let over = |other: &Target<'_>| {
+        let over = |other: &LineRange<'_>| {
             let other = &other.range;
             range.start < other.end.max(other.start + 1)
                 && other.start < range.end.max(range.start + 1)
@@ -238,7 +238,7 @@ fn apart<'a>(
 }
 
 /// The bytes of a line to show: at most `width` characters, a third of them before the mark.
-fn part(row: &Row<'_>, width: usize) -> Range<usize> {
+fn part(row: &MarkedLine<'_>, width: usize) -> Range<usize> {
     if row.text.len() <= width {
         return 0..row.text.len();
     }

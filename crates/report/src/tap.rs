@@ -14,7 +14,7 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
     let found = by_file(report, view);
     let entries = report.coverage.entries.iter();
     let without: Vec<_> = entries
-        .filter(|entry| entry.outcome != Outcome::Nothing && !found.contains_key(&*entry.path))
+        .filter(|entry| entry.outcome != Outcome::Empty && !found.contains_key(&*entry.path))
         .collect();
     let findings: Vec<_> = found.into_values().flatten().collect();
     writeln!(out, "TAP version 14\n1..{}", findings.len() + without.len())?;
@@ -24,7 +24,7 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
     for (index, entry) in without.iter().enumerate() {
         let number = findings.len() + index + 1;
         write!(out, "ok {number} - {}", escaped(&entry.path))?;
-        if entry.outcome == Outcome::NotUnderstood {
+        if entry.outcome == Outcome::NotChecked {
             write!(out, " # SKIP {}", escaped(&entry.reason))?;
         }
         writeln!(out)?;

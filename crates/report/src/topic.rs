@@ -10,7 +10,7 @@ use seaworthy_base::finding::{Finding, ObjectName, Related, ResolvedLocation, Se
 use super::{snippet, title};
 
 /// A finding, and those that are printed with it.
-pub(super) struct Topic<'a> {
+pub(super) struct TopicGroup<'a> {
     /// The first finding with the highest severity. Its location and message head the entry.
     pub(super) lead: &'a Finding,
     /// The others, the worst first.
@@ -27,7 +27,7 @@ pub(super) struct GroupedFindings<'a> {
     pub(super) message: String,
 }
 
-impl<'a> Topic<'a> {
+impl<'a> TopicGroup<'a> {
     /// A topic of one finding.
     pub(super) const fn of(lead: &'a Finding) -> Self {
         Self {
@@ -90,8 +90,8 @@ impl<'a> Topic<'a> {
 }
 
 /// Groups findings by topic and object. Each group takes the position of its lead finding.
-pub(super) fn gather<'a>(findings: &[&'a Finding]) -> Vec<Topic<'a>> {
-    let mut groups: HashMap<Key<'a>, Vec<&'a Finding>> = HashMap::new();
+pub(super) fn gather<'a>(findings: &[&'a Finding]) -> Vec<TopicGroup<'a>> {
+    let mut groups: HashMap<TopicKey<'a>, Vec<&'a Finding>> = HashMap::new();
     for finding in findings {
         if let Some(key) = key(finding) {
             groups.entry(key).or_default().push(finding);
@@ -101,12 +101,12 @@ pub(super) fn gather<'a>(findings: &[&'a Finding]) -> Vec<Topic<'a>> {
         group.sort_by_key(|finding| Reverse(finding.severity));
     }
     let topic = |finding: &&'a Finding| match key(finding).and_then(|key| groups.get(&key)) {
-        None => Some(Topic::of(finding)),
+        None => Some(TopicGroup::of(finding)),
         Some(group) => {
             let (lead, others) = group.split_first()?;
-            std::ptr::eq(*lead, *finding).then(|| Topic {
+            std::ptr::eq(*lead, *finding).then(|| TopicGroup {
                 others: others.to_vec(),
-                ..Topic::of(lead)
+                ..TopicGroup::of(lead)
             })
         }
     };
@@ -118,9 +118,9 @@ fn is_same(left: &ResolvedLocation, right: &ResolvedLocation) -> bool {
 }
 
 /// Topic, file and object. An object without a name could be any.
-type Key<'a> = (&'a str, &'a str, &'a ObjectName);
+type TopicKey<'a> = (&'a str, &'a str, &'a ObjectName);
 
-fn key(finding: &Finding) -> Option<Key<'_>> {
+fn key(finding: &Finding) -> Option<TopicKey<'_>> {
     let object = finding.object.as_deref()?;
     let is_separate = finding.hidden.is_some() || object.name.is_empty();
     let topic = finding.topic.as_deref().filter(|_| !is_separate)?;

@@ -1,7 +1,7 @@
 //! One line that is hard to count in, through every format. The columns are counted by hand.
 
 use seaworthy_base::finding::{
-    Coverage, Entry, Hidden, Outcome, Report, Suppression, SuppressionKind,
+    Coverage, FileCoverage, Hidden, Outcome, Report, Suppression, SuppressionKind,
 };
 use seaworthy_report::{Format, View};
 use serde_json::Value;
@@ -192,10 +192,10 @@ fn results_cover_every_input() {
         place,
         reason: "built by hand".to_owned(),
     })));
-    let others: [Entry; 3] = [
+    let others: [FileCoverage; 3] = [
         entry("b.yaml", Outcome::Linted, 1, ""),
-        entry("c", Outcome::NotUnderstood, 0, "a Helm chart"),
-        entry("d.txt", Outcome::Nothing, 0, ""),
+        entry("c", Outcome::NotChecked, 0, "a Helm chart"),
+        entry("d.txt", Outcome::Empty, 0, ""),
     ];
     silenced.coverage.entries.extend(others);
     let text = |format| text(format, &silenced, &everything());

@@ -33,7 +33,7 @@ fn github_keeps_file_names_from_being_commands() {
         coverage: Coverage {
             entries: vec![entry(
                 "a ##[add-mask]b.yaml",
-                Outcome::Nothing,
+                Outcome::Empty,
                 0,
                 "::error::x",
             )],

@@ -1,6 +1,6 @@
 //! The format for people: read the snapshots.
 
-use seaworthy_base::finding::{Coverage, Entry, Finding, Outcome, Report};
+use seaworthy_base::finding::{Coverage, FileCoverage, Finding, Outcome, Report};
 use seaworthy_report::{Format, View};
 
 use crate::sample::{
@@ -211,8 +211,8 @@ fn quiet_prints_only_findings() {
 #[test]
 fn ends_with_what_was_covered() {
     let linted = |objects| entry("a.yaml", Outcome::Linted, objects, "");
-    let nothing = || entry("b.yaml", Outcome::Nothing, 0, "empty");
-    let chart = || entry("c", Outcome::NotUnderstood, 0, "a Helm chart");
+    let nothing = || entry("b.yaml", Outcome::Empty, 0, "empty");
+    let chart = || entry("c", Outcome::NotChecked, 0, "a Helm chart");
     let stdin = entry("<stdin>", Outcome::Linted, 3, "");
     let cases = [
         (vec![], "checked nothing"),
@@ -255,7 +255,7 @@ fn ends_with_what_was_covered() {
 fn groups_inputs_with_the_same_help() {
     let build = |path: &str| {
         let reason = format!("a chart: `helm template {path} | seaworthy check -`");
-        entry(path, Outcome::NotUnderstood, 0, &reason)
+        entry(path, Outcome::NotChecked, 0, &reason)
     };
     let report = Report {
         coverage: Coverage {
@@ -292,7 +292,7 @@ fn a_clean_run_mentions_hidden_findings() {
     );
 }
 
-fn last_lines(entries: Vec<Entry>) -> String {
+fn last_lines(entries: Vec<FileCoverage>) -> String {
     let report = Report {
         coverage: Coverage { entries },
         ..Report::default()

@@ -85,7 +85,7 @@ fn any_report() -> impl Strategy<Value = Report> {
         Report {
             findings,
             coverage: Coverage {
-                entries: vec![entry(&path, Outcome::NotUnderstood, 0, &reason)],
+                entries: vec![entry(&path, Outcome::NotChecked, 0, &reason)],
             },
             rules: vec![rule(&path, &reason, Severity::Warning)],
             ..Report::default()

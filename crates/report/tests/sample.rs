@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use seaworthy_base::finding::{
-    Applicability, Confidence, Coverage, Edit, Entry, Excerpt, Facts, Finding, Fix, Hidden,
+    Applicability, Confidence, Coverage, Edit, Excerpt, Facts, FileCoverage, Finding, Fix, Hidden,
     ObjectName, Outcome, Position, Related, Report, ResolvedLocation, RuleInfo, Severity,
     Suppression, SuppressionKind,
 };
@@ -131,8 +131,8 @@ pub(crate) fn object(
     }))
 }
 
-pub(crate) fn entry(path: &str, outcome: Outcome, objects: usize, reason: &str) -> Entry {
-    Entry {
+pub(crate) fn entry(path: &str, outcome: Outcome, objects: usize, reason: &str) -> FileCoverage {
+    FileCoverage {
         without_schema: 0,
         set: "directory deploy".into(),
         path: path.into(),
@@ -219,9 +219,9 @@ pub(crate) fn sample() -> Report {
         coverage: Coverage {
             entries: vec![
                 entry("deploy/sérvice 1.yaml", Outcome::Linted, 1, ""),
-                entry("deploy/values.yaml", Outcome::Nothing, 0, "not a Kubernetes manifest"),
+                entry("deploy/values.yaml", Outcome::Empty, 0, "not a Kubernetes manifest"),
                 entry("deploy/web.yaml", Outcome::Linted, 1, "1 document is not Kubernetes"),
-                entry("shop", Outcome::NotUnderstood, 0, "a Helm chart; run `helm template shop | seaworthy check -`"),
+                entry("shop", Outcome::NotChecked, 0, "a Helm chart; run `helm template shop | seaworthy check -`"),
             ],
         },
         rules: vec![

@@ -292,7 +292,7 @@ fn unchecked_inputs_are_notifications() {
                 entry("a.yaml", Outcome::Linted, 1, ""),
                 entry(
                     "my chart",
-                    Outcome::NotUnderstood,
+                    Outcome::NotChecked,
                     0,
                     "a Helm chart; run `helm template`",
                 ),

@@ -43,7 +43,7 @@ pub(super) fn grow<T>(items: &mut Vec<T>, read: usize, length: usize) {
 
 /// The type of a node in the array.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Form {
+pub(super) enum SlotKind {
     Scalar,
     Sequence,
     Mapping,
@@ -80,7 +80,7 @@ pub(super) struct Slot {
     /// indentation. Any other scalar that is the first key of a mapping: the mapping's key bits (see
     /// [`KeySet`](super::key_set::KeySet)).
     pub(super) more: u32,
-    pub(super) form: Form,
+    pub(super) form: SlotKind,
     pub(super) style: Style,
     pub(super) flags: u16,
 }
@@ -103,15 +103,15 @@ impl Slot {
     #[inline(always)]
     pub(super) fn next(&self, index: u32) -> u32 {
         match self.form {
-            Form::Scalar | Form::Alias => index + 1,
-            Form::Sequence | Form::Mapping => self.more,
+            SlotKind::Scalar | SlotKind::Alias => index + 1,
+            SlotKind::Sequence | SlotKind::Mapping => self.more,
         }
     }
 
     /// Returns whether this node, as a first key, stores the key bits of its mapping.
     #[inline(always)]
     pub(super) fn keeps_keys(&self) -> bool {
-        self.form == Form::Scalar && !matches!(self.style, Style::Literal | Style::Folded)
+        self.form == SlotKind::Scalar && !matches!(self.style, Style::Literal | Style::Folded)
     }
 
     /// The bytes of a scalar between its quotes, if it has any.

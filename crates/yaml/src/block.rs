@@ -3,14 +3,14 @@
 use super::bytes::{
     after_line_end, blank, blanks, line_ends, marker, newline, spaces, starts_plain, trimmed,
 };
-use super::parser::{FrameKind, Parser, PendingProperties, Scalar, State, Step};
+use super::parser::{Expectation, FrameKind, ParseResult, Parser, PendingProperties, ScalarToken};
 use super::place::{KEY_LENGTH, NodeStart};
 use super::scalar::ScalarEnd;
 use crate::Span;
 
 impl Parser<'_> {
     /// Reads lines from `p` to the end of the document. Returns the offset of the separator, directive or end of text.
-    pub(super) fn lines(&mut self, mut p: usize) -> Step {
+    pub(super) fn lines(&mut self, mut p: usize) -> ParseResult {
         loop {
             let line = p;
             p = spaces(self.bytes, p);
@@ -43,7 +43,7 @@ impl Parser<'_> {
 
     /// Reads the line whose first token is at `p`, and any continuation lines. Returns the next line.
     #[inline(always)]
-    fn line(&mut self, mut p: usize, mut column: i32) -> Step {
+    fn line(&mut self, mut p: usize, mut column: i32) -> ParseResult {
         loop {
             let next = self.at(p + 1);
             match self.at(p) {
@@ -72,14 +72,14 @@ impl Parser<'_> {
 
     /// `- ` at `p`: the next entry of a sequence.
     #[inline(always)]
-    fn dash(&mut self, p: usize, column: i32) -> Step<()> {
+    fn dash(&mut self, p: usize, column: i32) -> ParseResult<()> {
         let top = self.top();
         match top.holder {
             FrameKind::Sequence | FrameKind::Indentless if top.indent == column => {
                 self.close_entry()
             }
             FrameKind::Mapping if top.indent == column => {
-                if !matches!(top.state, State::Value | State::Key) {
+                if !matches!(top.state, Expectation::Value | Expectation::Key) {
                     return Err(self.unexpected(p));
                 }
                 self.open_block(FrameKind::Indentless, column, p)?;
@@ -87,22 +87,22 @@ impl Parser<'_> {
             _ => self.open_block(FrameKind::Sequence, column, p)?,
         }
         self.count();
-        self.set(State::Value, p + 1);
+        self.set(Expectation::Value, p + 1);
         Ok(())
     }
 
     /// `? ` at `p`: an explicit key.
     #[cold]
-    fn question(&mut self, p: usize, column: i32) -> Step<()> {
+    fn question(&mut self, p: usize, column: i32) -> ParseResult<()> {
         self.entry_of_mapping(p, column)?;
         self.count();
-        self.set(State::Key, p + 1);
+        self.set(Expectation::Key, p + 1);
         Ok(())
     }
 
     /// `: ` at `p` as the first token of a line, or after `- ` or `? `: the value of a key after `? `.
     #[cold]
-    fn colon(&mut self, p: usize, column: i32) -> Step<()> {
+    fn colon(&mut self, p: usize, column: i32) -> ParseResult<()> {
         let mut top = self.top();
         if top.holder == FrameKind::Indentless && top.indent == column {
             self.close();
@@ -112,17 +112,17 @@ impl Parser<'_> {
             return Err(self.keyless(p));
         }
         match top.state {
-            State::Colon => {}
-            State::Key => self.empty_key(top.at as usize),
+            Expectation::Colon => {}
+            Expectation::Key => self.empty_key(top.at as usize),
             _ => return Err(self.keyless(p)),
         }
-        self.set(State::Value, p + 1);
+        self.set(Expectation::Value, p + 1);
         Ok(())
     }
 
     /// Reads the node that follows `key:`, `- ` or `---` on the same line and cannot be a key. Returns the next line.
     #[inline(always)]
-    pub(super) fn value(&mut self, p: usize) -> Step {
+    pub(super) fn value(&mut self, p: usize) -> ParseResult {
         if self.at(p) == b'\n' {
             return Ok(p + 1);
         }
@@ -147,7 +147,7 @@ impl Parser<'_> {
 
     /// Reads a node and, if it is a key, its value. Returns the next line.
     #[inline(always)]
-    fn node(&mut self, place: NodeStart) -> Step {
+    fn node(&mut self, place: NodeStart) -> ParseResult {
         let p = place.start;
         if starts_plain(self.at(p), self.at(p + 1)) {
             return self.plain(p, place, PendingProperties::default());
@@ -156,7 +156,7 @@ impl Parser<'_> {
     }
 
     /// Reads a node that has properties or is not a plain scalar.
-    fn special(&mut self, place: NodeStart) -> Step {
+    fn special(&mut self, place: NodeStart) -> ParseResult {
         let mut p = place.start;
         let mut own = PendingProperties::default();
         loop {
@@ -191,7 +191,7 @@ impl Parser<'_> {
                             return Err(self.value_not_allowed(place.start, p, place.key));
                         }
                         self.begin_key(place, own)?;
-                        self.push_key(Scalar::plain(end, end));
+                        self.push_key(ScalarToken::plain(end, end));
                         return self.after_colon(p + 1);
                     }
                 }
@@ -204,7 +204,7 @@ impl Parser<'_> {
 
     /// Reads a plain scalar at `start`, its properties read before.
     #[inline(always)]
-    fn plain(&mut self, start: usize, place: NodeStart, own: PendingProperties) -> Step {
+    fn plain(&mut self, start: usize, place: NodeStart, own: PendingProperties) -> ParseResult {
         let stop = self.plain_stop(start);
         match self.at(stop) {
             b':' => {
@@ -215,12 +215,15 @@ impl Parser<'_> {
                     self.check_key_length(place, stop)?;
                 }
                 self.begin_key(place, own)?;
-                self.push_key(Scalar::plain(start, trimmed(self.bytes, start, stop)));
+                self.push_key(ScalarToken::plain(start, trimmed(self.bytes, start, stop)));
                 self.after_colon(stop + 1)
             }
             b'#' => {
                 let key = self.settle(place, own)?;
-                self.push_settled(key, Scalar::plain(start, trimmed(self.bytes, start, stop)));
+                self.push_settled(
+                    key,
+                    ScalarToken::plain(start, trimmed(self.bytes, start, stop)),
+                );
                 Ok(self.comment(stop))
             }
             _ => {
@@ -242,7 +245,12 @@ impl Parser<'_> {
     }
 
     /// A quoted scalar: a key if `:` follows, else a value.
-    fn one_line(&mut self, scalar: Scalar, place: NodeStart, own: PendingProperties) -> Step {
+    fn one_line(
+        &mut self,
+        scalar: ScalarToken,
+        place: NodeStart,
+        own: PendingProperties,
+    ) -> ParseResult {
         let after = blanks(self.bytes, scalar.span.1);
         if self.at(after) == b':' && blank(self.at(after + 1)) {
             self.check_implicit_key(place, after)?;
@@ -255,7 +263,7 @@ impl Parser<'_> {
         self.rest(scalar.span.1)
     }
 
-    fn flow_in_block(&mut self, p: usize, place: NodeStart, own: PendingProperties) -> Step {
+    fn flow_in_block(&mut self, p: usize, place: NodeStart, own: PendingProperties) -> ParseResult {
         self.settle_collection(p, place, own)?;
         self.fill();
         let end = self.flow(p)?;
@@ -267,7 +275,12 @@ impl Parser<'_> {
         self.rest(end)
     }
 
-    fn alias_in_block(&mut self, p: usize, place: NodeStart, own: PendingProperties) -> Step {
+    fn alias_in_block(
+        &mut self,
+        p: usize,
+        place: NodeStart,
+        own: PendingProperties,
+    ) -> ParseResult {
         if !own.is_none() {
             return Err(self.unexpected(p));
         }
@@ -294,14 +307,14 @@ impl Parser<'_> {
 
     /// The value of the key before the `:` that ends at `p`.
     #[inline(always)]
-    fn after_colon(&mut self, p: usize) -> Step {
-        self.set(State::Value, p);
+    fn after_colon(&mut self, p: usize) -> ParseResult {
+        self.set(Expectation::Value, p);
         self.value(p)
     }
 
     /// Reads the rest of a line after a node, where only a comment is allowed. Returns the next line.
     #[inline(always)]
-    pub(super) fn rest(&mut self, p: usize) -> Step {
+    pub(super) fn rest(&mut self, p: usize) -> ParseResult {
         let p = blanks(self.bytes, p);
         match self.at(p) {
             b'\n' => Ok(p + 1),

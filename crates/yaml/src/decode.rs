@@ -202,7 +202,7 @@ fn unit(text: &str) -> u32 {
 
 /// The text of a block scalar: `rest` is the source from its `|` or `>` on.
 pub(super) fn block(rest: &str, indent: usize) -> String {
-    let mut lines = Lines { rest, indent };
+    let mut lines = BlockLines { rest, indent };
     let (header, _) = lines.next().unwrap_or_default();
     let indicators = header.split(['#', ' ', '\t']).next().unwrap_or_default();
     let literal = header.starts_with('|');
@@ -233,12 +233,12 @@ pub(super) fn block(rest: &str, indent: usize) -> String {
 }
 
 /// The lines of a block scalar.
-struct Lines<'t> {
+struct BlockLines<'t> {
     rest: &'t str,
     indent: usize,
 }
 
-impl<'t> Lines<'t> {
+impl<'t> BlockLines<'t> {
     /// Skips empty lines, and the indentation of the next one. Returns the breaks of the empty ones.
     fn skip_empty(&mut self) -> String {
         let mut breaks = String::new();

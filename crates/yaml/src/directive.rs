@@ -3,7 +3,7 @@
 use super::Tree;
 use super::arena::TagDirective;
 use super::bytes::newline;
-use super::parser::{Parser, Step};
+use super::parser::{ParseResult, Parser};
 use crate::Span;
 
 /// Upper limit for `%TAG` directives per document, because each tag is looked up linearly.
@@ -13,7 +13,7 @@ const UNKNOWN: &str =
     "a line that starts with `%` is a directive; only `%YAML 1.1` and `%TAG` are supported";
 
 /// The `%TAG` directives of a document.
-pub(super) fn of_document(tree: &Tree, document: u32) -> &[TagDirective] {
+pub(super) fn tag_directives(tree: &Tree, document: u32) -> &[TagDirective] {
     let start = tree
         .handles
         .partition_point(|directive| directive.document < document);
@@ -25,7 +25,7 @@ pub(super) fn of_document(tree: &Tree, document: u32) -> &[TagDirective] {
 
 impl Parser<'_> {
     /// Reads the directive at `p`. `version`: whether there was a `%YAML` before.
-    pub(super) fn directive(&mut self, p: usize, version: &mut bool) -> Step<()> {
+    pub(super) fn directive(&mut self, p: usize, version: &mut bool) -> ParseResult<()> {
         let end = newline(self.bytes, p);
         let line = self.text.get(p + 1..self.boundary(end)).unwrap_or_default();
         let comment = if line.starts_with("YAML") { "#" } else { " #" };
@@ -58,14 +58,14 @@ impl Parser<'_> {
         Err(self.problem(p, end, problem).hint(UNKNOWN))
     }
 
-    fn tag_directive(&mut self, handle: &str, prefix: &str) -> Step<()> {
+    fn tag_directive(&mut self, handle: &str, prefix: &str) -> ParseResult<()> {
         let document = self.tree.documents.len() as u32;
         let span = |part: &str| {
             let start = part.as_ptr() as usize - self.text.as_ptr() as usize;
             Span::new(start, start + part.len())
         };
         let (handle, prefix) = (span(handle), span(prefix));
-        let others = of_document(self.tree, document);
+        let others = tag_directives(self.tree, document);
         let same =
             |other: &TagDirective| self.text[other.handle.range()] == self.text[handle.range()];
         let problem = match others {

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 
-use super::arena::{DUPLICATES, Form, MERGES, NULLS};
+use super::arena::{DUPLICATES, MERGES, NULLS, SlotKind};
 use super::node::{Kind, Node};
 
 /// The values of a mapping as written.
@@ -22,7 +22,7 @@ impl<'t> Written<'t> {
 
     #[inline]
     pub(super) fn up_to(mapping: Node<'t>, end: u32) -> Self {
-        let end = if mapping.slot().form == Form::Mapping {
+        let end = if mapping.slot().form == SlotKind::Mapping {
             end
         } else {
             0
@@ -167,7 +167,7 @@ impl<'t> Items<'t> {
         Self {
             sequence,
             at: sequence.id() + 1,
-            end: if slot.form == Form::Sequence {
+            end: if slot.form == SlotKind::Sequence {
                 sequence.end()
             } else {
                 0

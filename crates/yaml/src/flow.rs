@@ -1,14 +1,14 @@
 //! Flow collections: `[a, b]` and `{a: b}`.
 
-use super::arena::Form;
+use super::arena::SlotKind;
 use super::bytes::{after_line_end, blanks, marker, starts_flow_plain, trimmed};
 use super::lenience;
-use super::parser::{FrameKind, Parser, PendingProperties, Scalar, State, Step};
+use super::parser::{Expectation, FrameKind, ParseResult, Parser, PendingProperties, ScalarToken};
 use super::place::KEY_LENGTH;
 
 impl Parser<'_> {
     /// Reads the flow collection at `p`, which its parent has already counted. Returns the byte after its closing bracket.
-    pub(super) fn flow(&mut self, p: usize) -> Step {
+    pub(super) fn flow(&mut self, p: usize) -> ParseResult {
         let base = self.frames.len();
         let mut p = self.open_flow(p)?;
         while self.frames.len() > base {
@@ -24,7 +24,7 @@ impl Parser<'_> {
         Ok(p)
     }
 
-    fn open_flow(&mut self, p: usize) -> Step {
+    fn open_flow(&mut self, p: usize) -> ParseResult {
         let holder = if self.at(p) == b'{' {
             FrameKind::FlowMapping
         } else {
@@ -35,7 +35,7 @@ impl Parser<'_> {
         Ok(p + 1)
     }
 
-    fn close_flow(&mut self, p: usize) -> Step {
+    fn close_flow(&mut self, p: usize) -> ParseResult {
         if self.top().holder == FrameKind::FlowPair {
             self.close();
         }
@@ -56,28 +56,28 @@ impl Parser<'_> {
         Ok(p + 1)
     }
 
-    fn comma(&mut self, p: usize) -> Step {
+    fn comma(&mut self, p: usize) -> ParseResult {
         if self.top().holder == FrameKind::FlowPair {
             self.close();
         }
         match self.top().state {
-            State::Entry => return Err(self.no_content(p)),
-            State::Comma => {}
+            Expectation::Entry => return Err(self.no_content(p)),
+            Expectation::Comma => {}
             _ => self.close_entry(),
         }
-        self.set(State::Entry, p);
+        self.set(Expectation::Entry, p);
         Ok(p + 1)
     }
 
     /// `:` on its own: only after a key that began with `?`, or after one that ended before it on the same line.
-    fn flow_colon(&mut self, p: usize) -> Step {
+    fn flow_colon(&mut self, p: usize) -> ParseResult {
         match self.top().state {
-            State::Colon => {}
-            State::Key => {
+            Expectation::Colon => {}
+            Expectation::Key => {
                 let at = self.top().at;
                 self.empty_key(at as usize);
             }
-            State::Comma => {
+            Expectation::Comma => {
                 return Err(match self.collection_before(p) {
                     Some(start) => self.collection_as_key(start),
                     None => self.unclosed_flow(p),
@@ -85,7 +85,7 @@ impl Parser<'_> {
             }
             _ => return Err(self.no_content(p)),
         }
-        self.set(State::Value, p + 1);
+        self.set(Expectation::Value, p + 1);
         Ok(p + 1)
     }
 
@@ -99,37 +99,37 @@ impl Parser<'_> {
             .rev()
             .take_while(|slot| slot.start as usize >= self.top().at as usize);
         let found = closed
-            .filter(|slot| slot.form != Form::Scalar && slot.end as usize == end)
+            .filter(|slot| slot.form != SlotKind::Scalar && slot.end as usize == end)
             .last()?;
         Some(found.start as usize)
     }
 
-    fn flow_question(&mut self, p: usize) -> Step {
+    fn flow_question(&mut self, p: usize) -> ParseResult {
         match self.top().state {
-            State::Entry => {}
-            State::Comma | State::Colon => return Err(self.unclosed_flow(p)),
+            Expectation::Entry => {}
+            Expectation::Comma | Expectation::Colon => return Err(self.unclosed_flow(p)),
             _ => return Err(self.no_content(p)),
         }
         if self.top().holder == FrameKind::FlowSequence {
             self.open_pair(p)?;
         }
         self.count();
-        self.set(State::Key, p + 1);
+        self.set(Expectation::Key, p + 1);
         Ok(p + 1)
     }
 
     /// `a: b` as an entry of a sequence is a mapping of its own.
-    fn open_pair(&mut self, p: usize) -> Step<()> {
+    fn open_pair(&mut self, p: usize) -> ParseResult<()> {
         self.count();
-        self.set(State::Comma, p);
+        self.set(Expectation::Comma, p);
         let indent = self.top().indent;
         self.open(FrameKind::FlowPair, indent, p)
     }
 
     /// Reads one node, and the `:` after it if it is a key.
-    fn flow_node(&mut self, start: usize) -> Step {
+    fn flow_node(&mut self, start: usize) -> ParseResult {
         let top = self.top();
-        if matches!(top.state, State::Comma | State::Colon) {
+        if matches!(top.state, Expectation::Comma | Expectation::Colon) {
             return Err(self.unclosed_flow(start));
         }
         let (p, own) = self.flow_properties(start)?;
@@ -151,7 +151,7 @@ impl Parser<'_> {
                 self.flow_scalar(start, scalar, own)
             }
             b',' | b']' | b'}' | b':' if !own.is_none() => {
-                self.flow_scalar(start, Scalar::plain(p, p), own)
+                self.flow_scalar(start, ScalarToken::plain(p, p), own)
             }
             b',' | b']' | b'}' | b':' | b'-' | b'*' | b'&' | b'!' => Err(self.no_content(p)),
             0 => Err(self.unclosed_flow(p)),
@@ -159,7 +159,7 @@ impl Parser<'_> {
         }
     }
 
-    fn flow_properties(&mut self, mut p: usize) -> Step<(usize, PendingProperties)> {
+    fn flow_properties(&mut self, mut p: usize) -> ParseResult<(usize, PendingProperties)> {
         let mut own = PendingProperties::default();
         while matches!(self.at(p), b'&' | b'!') {
             let taken = if self.at(p) == b'&' {
@@ -169,7 +169,7 @@ impl Parser<'_> {
             };
             if !taken.is_empty() {
                 self.close_entry();
-                self.set(State::Comma, p);
+                self.set(Expectation::Comma, p);
                 return Err(self.second_property(p));
             }
             p = self.property(p, &mut own)?;
@@ -178,7 +178,7 @@ impl Parser<'_> {
         Ok((p, own))
     }
 
-    fn flow_alias(&mut self, start: usize) -> Step {
+    fn flow_alias(&mut self, start: usize) -> ParseResult {
         let end = self.alias_end(start)?;
         let colon = self.flow_key_colon(start, end);
         if self.flow_begins_key(colon.is_some(), start, PendingProperties::default())? {
@@ -191,7 +191,12 @@ impl Parser<'_> {
     }
 
     /// Adds a scalar as the expected key or value.
-    fn flow_scalar(&mut self, start: usize, scalar: Scalar, own: PendingProperties) -> Step {
+    fn flow_scalar(
+        &mut self,
+        start: usize,
+        scalar: ScalarToken,
+        own: PendingProperties,
+    ) -> ParseResult {
         let end = scalar.span.1;
         let colon = self.flow_key_colon(start, end);
         if self.flow_begins_key(colon.is_some(), start, own)? {
@@ -206,7 +211,7 @@ impl Parser<'_> {
     /// Finds the `:` after a possible implicit key on the same line.
     fn flow_key_colon(&self, start: usize, end: usize) -> Option<usize> {
         let p = blanks(self.bytes, end);
-        let near = self.top().state == State::Entry
+        let near = self.top().state == Expectation::Entry
             && self.at(p) == b':'
             && memchr::memchr(b'\n', &self.bytes[start..p]).is_none()
             && (p - start <= KEY_LENGTH || self.text[start..p].chars().count() <= KEY_LENGTH);
@@ -214,20 +219,25 @@ impl Parser<'_> {
     }
 
     /// Returns whether the next node is a key, and starts the entry if so. Its properties stay pending.
-    fn flow_begins_key(&mut self, colon: bool, start: usize, own: PendingProperties) -> Step<bool> {
+    fn flow_begins_key(
+        &mut self,
+        colon: bool,
+        start: usize,
+        own: PendingProperties,
+    ) -> ParseResult<bool> {
         let top = self.top();
         let key = match (top.state, top.holder) {
-            (State::Key, _) => true,
-            (State::Entry, FrameKind::FlowMapping) => {
+            (Expectation::Key, _) => true,
+            (Expectation::Entry, FrameKind::FlowMapping) => {
                 self.count();
                 true
             }
-            (State::Entry, _) if colon => {
+            (Expectation::Entry, _) if colon => {
                 self.open_pair(start)?;
                 self.count();
                 true
             }
-            (State::Entry, _) => {
+            (Expectation::Entry, _) => {
                 self.count();
                 false
             }
@@ -240,30 +250,30 @@ impl Parser<'_> {
     }
 
     /// After a key, expects a value if there is a `:`. Otherwise the value is null.
-    fn after_flow_key(&mut self, end: usize, colon: Option<usize>) -> Step {
+    fn after_flow_key(&mut self, end: usize, colon: Option<usize>) -> ParseResult {
         if let Some(colon) = colon {
-            self.set(State::Value, colon + 1);
+            self.set(Expectation::Value, colon + 1);
             return Ok(colon + 1);
         }
-        if self.top().state == State::Key {
-            self.set(State::Colon, end);
+        if self.top().state == Expectation::Key {
+            self.set(Expectation::Colon, end);
             return Ok(end);
         }
-        self.set(State::Value, end);
+        self.set(Expectation::Value, end);
         self.close_entry();
-        self.set(State::Comma, end);
+        self.set(Expectation::Comma, end);
         Ok(end)
     }
 
     /// Uses the next node as the expected key or value.
-    fn fill_flow(&mut self, p: usize, own: PendingProperties, collection: bool) -> Step<()> {
+    fn fill_flow(&mut self, p: usize, own: PendingProperties, collection: bool) -> ParseResult<()> {
         let top = self.top();
-        let key = top.state == State::Key
-            || top.state == State::Entry && top.holder == FrameKind::FlowMapping;
+        let key = top.state == Expectation::Key
+            || top.state == Expectation::Entry && top.holder == FrameKind::FlowMapping;
         if collection && key {
             return Err(self.collection_as_key(p));
         }
-        if top.state == State::Entry {
+        if top.state == Expectation::Entry {
             self.count();
         }
         self.flow_settled();
@@ -275,11 +285,11 @@ impl Parser<'_> {
 
     fn flow_settled(&mut self) {
         let at = self.top().at;
-        self.set(State::Comma, at as usize);
+        self.set(Expectation::Comma, at as usize);
     }
 
     /// Skips whitespace and comments. Separators and directives are errors here.
-    fn flow_space(&mut self, mut p: usize) -> Step {
+    fn flow_space(&mut self, mut p: usize) -> ParseResult {
         let mut line = None;
         loop {
             p = match self.at(p) {

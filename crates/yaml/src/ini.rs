@@ -2,14 +2,14 @@
 
 use super::Tree;
 use super::arena::{JSON, Style};
-use super::parser::{Frame, FrameKind, Parser, Scalar, State};
+use super::parser::{Expectation, FrameKind, OpenCollection, Parser, ScalarToken};
 use crate::Span;
 
 /// Parses `text` into the empty tree. This never fails; text before the first section is skipped.
 pub(super) fn parse(tree: &mut Tree, text: &str) {
     let mut parser = Parser::new(tree, text, text.as_bytes());
     parser.frames.clear();
-    parser.frames.push(Frame::root(0));
+    parser.frames.push(OpenCollection::root(0));
     let mut start = 0;
     for line in text.split_inclusive('\n') {
         parser.ini_line(start, line);
@@ -68,15 +68,15 @@ impl Parser<'_> {
 
     /// Opens a collection. INI nesting never reaches the depth limit.
     fn ini_open(&mut self, holder: FrameKind, start: usize) {
-        self.set(State::Entry, start);
+        self.set(Expectation::Entry, start);
         let opened = self.open(holder, 0, start);
         debug_assert!(opened.is_ok(), "INI nests at most three collections");
     }
 }
 
 /// Creates a scalar that is always a string.
-fn string(start: usize, text: &str) -> Scalar {
-    Scalar {
+fn string(start: usize, text: &str) -> ScalarToken {
+    ScalarToken {
         span: (start, start + text.len()),
         indent: 0,
         style: Style::Double,

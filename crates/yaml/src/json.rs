@@ -4,7 +4,7 @@ use super::Tree;
 use super::arena::{JSON, LAZY, QUOTED, Style};
 use super::bytes::{newline, spaces};
 use super::error::Error;
-use super::parser::{Frame, FrameKind, Parser, Scalar, State, Step};
+use super::parser::{Expectation, FrameKind, OpenCollection, ParseResult, Parser, ScalarToken};
 use crate::Span;
 
 /// Parses each value of `text` as one document of the empty tree.
@@ -17,7 +17,7 @@ pub(super) fn parse(tree: &mut Tree, text: &str) {
             break;
         }
         parser.frames.clear();
-        parser.frames.push(Frame::root(start));
+        parser.frames.push(OpenCollection::root(start));
         let result = parser.json_value(start);
         let (end, error) = match result {
             Ok(end) => (end, parser.error.take()),
@@ -45,7 +45,7 @@ impl Parser<'_> {
         let start = self.json_space(p);
         if self.at(start) != b'{'
             || top.holder != FrameKind::Root
-            || top.state != State::Value
+            || top.state != Expectation::Value
             || self.held.is_some()
         {
             return None;
@@ -58,7 +58,7 @@ impl Parser<'_> {
             _ => {
                 self.tree.nodes.truncate(nodes);
                 self.frames.truncate(1);
-                self.set(State::Value, p);
+                self.set(Expectation::Value, p);
                 self.error = None;
                 None
             }
@@ -68,8 +68,8 @@ impl Parser<'_> {
     /// Drops the pending node, unless it is the value of a key.
     fn json_abandon(&mut self) {
         for frame in &mut self.frames {
-            if frame.state == State::Key || frame.holder == FrameKind::FlowSequence {
-                frame.state = State::Comma;
+            if frame.state == Expectation::Key || frame.holder == FrameKind::FlowSequence {
+                frame.state = Expectation::Comma;
             }
         }
     }
@@ -83,21 +83,21 @@ impl Parser<'_> {
     }
 
     /// Reads the expected value at `p`. Returns the byte after it.
-    fn json_value(&mut self, mut p: usize) -> Step {
+    fn json_value(&mut self, mut p: usize) -> ParseResult {
         let base = self.frames.len();
         loop {
             p = self.json_space(p);
             p = match (self.top().state, self.at(p)) {
-                (State::Key, b'"') => self.json_key(p)?,
-                (State::Key, b'}') if self.top().count == 0 => self.json_close(p),
-                (State::Key, _) => {
+                (Expectation::Key, b'"') => self.json_key(p)?,
+                (Expectation::Key, b'}') if self.top().count == 0 => self.json_close(p),
+                (Expectation::Key, _) => {
                     return Err(self.json_error(p, "looking for beginning of object key string"));
                 }
-                (State::Comma, b',') => self.json_comma(p),
-                (State::Comma, byte @ (b'}' | b']')) if self.json_closes(byte) => {
+                (Expectation::Comma, b',') => self.json_comma(p),
+                (Expectation::Comma, byte @ (b'}' | b']')) if self.json_closes(byte) => {
                     self.json_close(p)
                 }
-                (State::Comma, _) => return Err(self.json_error(p, self.json_after())),
+                (Expectation::Comma, _) => return Err(self.json_error(p, self.json_after())),
                 (_, b']')
                     if self.top().holder == FrameKind::FlowSequence && self.top().count == 0 =>
                 {
@@ -124,9 +124,9 @@ impl Parser<'_> {
 
     fn json_comma(&mut self, p: usize) -> usize {
         let state = if self.top().holder == FrameKind::FlowMapping {
-            State::Key
+            Expectation::Key
         } else {
-            State::Value
+            Expectation::Value
         };
         self.set(state, p + 1);
         p + 1
@@ -134,7 +134,7 @@ impl Parser<'_> {
 
     fn json_close(&mut self, p: usize) -> usize {
         let node = self.top().node;
-        self.set(State::Comma, p);
+        self.set(Expectation::Comma, p);
         self.close();
         if let Some(slot) = self.tree.nodes.get_mut(node as usize) {
             slot.end = p as u32 + 1;
@@ -143,20 +143,20 @@ impl Parser<'_> {
         p + 1
     }
 
-    fn json_key(&mut self, p: usize) -> Step {
+    fn json_key(&mut self, p: usize) -> ParseResult {
         let scalar = self.json_string(p)?;
         self.count();
         self.push_key(scalar);
-        self.set(State::Value, scalar.span.1);
+        self.set(Expectation::Value, scalar.span.1);
         let colon = self.json_space(scalar.span.1);
         if self.at(colon) != b':' {
             return Err(self.json_error(colon, "after object key"));
         }
-        self.set(State::Value, colon + 1);
+        self.set(Expectation::Value, colon + 1);
         Ok(colon + 1)
     }
 
-    fn json_node(&mut self, p: usize) -> Step {
+    fn json_node(&mut self, p: usize) -> ParseResult {
         let scalar = match self.at(p) {
             b'{' | b'[' => {
                 self.json_settled();
@@ -170,7 +170,14 @@ impl Parser<'_> {
                     -1,
                     p,
                 )?;
-                self.set(if mapping { State::Key } else { State::Value }, p + 1);
+                self.set(
+                    if mapping {
+                        Expectation::Key
+                    } else {
+                        Expectation::Value
+                    },
+                    p + 1,
+                );
                 return Ok(p + 1);
             }
             b'"' => self.json_string(p)?,
@@ -190,10 +197,10 @@ impl Parser<'_> {
         if self.top().holder == FrameKind::FlowSequence {
             self.count();
         }
-        self.set(State::Comma, 0);
+        self.set(Expectation::Comma, 0);
     }
 
-    fn json_string(&self, start: usize) -> Step<Scalar> {
+    fn json_string(&self, start: usize) -> ParseResult<ScalarToken> {
         let mut p = start + 1;
         let mut lazy = false;
         loop {
@@ -211,7 +218,7 @@ impl Parser<'_> {
                 _ => p += 1,
             }
         }
-        Ok(Scalar {
+        Ok(ScalarToken {
             span: (start, p + 1),
             indent: 0,
             style: Style::Double,
@@ -223,7 +230,7 @@ impl Parser<'_> {
         })
     }
 
-    fn json_escape(&self, p: usize) -> Step {
+    fn json_escape(&self, p: usize) -> ParseResult {
         match self.at(p + 1) {
             b'"' | b'\\' | b'/' | b'b' | b'f' | b'n' | b'r' | b't' => Ok(p + 2),
             b'u' => match (p + 2..p + 6).find(|&digit| !self.at(digit).is_ascii_hexdigit()) {
@@ -234,7 +241,7 @@ impl Parser<'_> {
         }
     }
 
-    fn json_number(&self, start: usize) -> Step<Scalar> {
+    fn json_number(&self, start: usize) -> ParseResult<ScalarToken> {
         let mut p = start + usize::from(self.at(start) == b'-');
         if self.at(p) == b'0' {
             p += 1;
@@ -249,10 +256,10 @@ impl Parser<'_> {
             p += usize::from(matches!(self.at(p), b'+' | b'-'));
             p = self.json_digits(p, "in exponent of numeric literal")?;
         }
-        Ok(Scalar::plain(start, p))
+        Ok(ScalarToken::plain(start, p))
     }
 
-    fn json_digits(&self, start: usize, place: &str) -> Step {
+    fn json_digits(&self, start: usize, place: &str) -> ParseResult {
         let mut p = start;
         while self.at(p).is_ascii_digit() {
             p += 1;
@@ -263,13 +270,13 @@ impl Parser<'_> {
         Ok(p)
     }
 
-    fn json_word(&self, start: usize, word: &str) -> Step<Scalar> {
+    fn json_word(&self, start: usize, word: &str) -> ParseResult<ScalarToken> {
         match (0..word.len()).find(|&i| self.at(start + i) != word.as_bytes()[i]) {
             Some(i) => Err(self.json_error(
                 start + i,
                 &format!("in literal {word} (expecting '{}')", &word[i..=i]),
             )),
-            None => Ok(Scalar::plain(start, start + word.len())),
+            None => Ok(ScalarToken::plain(start, start + word.len())),
         }
     }
 

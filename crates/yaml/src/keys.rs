@@ -7,7 +7,7 @@ use std::hash::BuildHasher;
 use super::arena::{DUPLICATES, KEY, LAZY, MERGES, ODD_KEY, Style};
 use super::key_set::KeyHash;
 use super::node::{Kind, Node};
-use super::parser::{Frame, Parser, Scalar};
+use super::parser::{OpenCollection, Parser, ScalarToken};
 use super::resolve::{Plain, plain};
 
 /// Set in a frame whose keys must be compared one by one when it closes.
@@ -19,7 +19,7 @@ const FEW: u32 = 128;
 impl Parser<'_> {
     /// Adds a scalar as the key of the innermost mapping.
     #[inline(always)]
-    pub(super) fn push_key(&mut self, scalar: Scalar) {
+    pub(super) fn push_key(&mut self, scalar: ScalarToken) {
         let index = self.upcoming();
         let odd = scalar.flags & LAZY != 0
             || scalar.content().1 == 0
@@ -35,12 +35,12 @@ impl Parser<'_> {
 
     /// The null key of `? ` or `:` without one.
     pub(super) fn empty_key(&mut self, at: usize) {
-        self.push_key(Scalar::plain(at, at));
+        self.push_key(ScalarToken::plain(at, at));
     }
 
     /// Returns whether a plain key needs conversion to a string.
     #[inline(always)]
-    fn converts(&self, scalar: Scalar) -> bool {
+    fn converts(&self, scalar: ScalarToken) -> bool {
         let (start, length) = scalar.content();
         match self.at(start) {
             b'0'..=b'9' | b'+' | b'-' | b'.' => self.resolves(start, length),
@@ -61,7 +61,7 @@ impl Parser<'_> {
 
     /// Checks whether a key that needs no conversion is a duplicate.
     #[inline(always)]
-    fn remember_key(&mut self, index: u32, scalar: Scalar) {
+    fn remember_key(&mut self, index: u32, scalar: ScalarToken) {
         let (start, length) = scalar.content();
         let word = match self.bytes.get(start..).and_then(|rest| rest.first_chunk()) {
             Some(chunk) if length >= 8 => u64::from_le_bytes(*chunk),
@@ -156,7 +156,7 @@ impl Parser<'_> {
     }
 
     #[cold]
-    fn close_keys(&mut self, frame: Frame) -> u16 {
+    fn close_keys(&mut self, frame: OpenCollection) -> u16 {
         if frame.flags & MERGES != 0 {
             self.check_merges(frame.node);
         }
@@ -176,7 +176,7 @@ impl Parser<'_> {
         let end = self.upcoming();
         let node = Node::new(self.tree, mapping);
         let wrong = node
-            .written(end)
+            .entries_until(end)
             .filter(|value| value.key().is_some_and(Node::merges))
             .find(|value| match value.kind() {
                 Kind::Mapping => false,
@@ -194,7 +194,7 @@ impl Parser<'_> {
 
 /// Returns [`DUPLICATES`] if the closing mapping has duplicate keys, and 0 otherwise.
 #[inline(always)]
-pub(super) fn duplicate_flag(parser: &mut Parser<'_>, frame: Frame) -> u16 {
+pub(super) fn duplicate_flag(parser: &mut Parser<'_>, frame: OpenCollection) -> u16 {
     if frame.flags & COMPARE == 0 {
         0
     } else {
@@ -205,7 +205,7 @@ pub(super) fn duplicate_flag(parser: &mut Parser<'_>, frame: Frame) -> u16 {
 /// Returns each duplicate key of a mapping, as a pair of first and repeated occurrence.
 pub(super) fn duplicates(mapping: Node<'_>) -> impl Iterator<Item = (Node<'_>, Node<'_>)> {
     let firsts = FirstKeys::new(mapping, mapping.end());
-    let keys = mapping.written(mapping.end()).filter_map(Node::key);
+    let keys = mapping.entries_until(mapping.end()).filter_map(Node::key);
     keys.filter_map(move |key| {
         let first = firsts.find(key)?;
         (first.own_index() != key.own_index()).then_some((first, key))
@@ -235,7 +235,7 @@ impl<'t> FirstKeys<'t> {
         };
         // Remove duplicates early, because every two bytes of text can add one.
         let mut most = 1024;
-        for key in mapping.written(end).filter_map(Node::key) {
+        for key in mapping.entries_until(end).filter_map(Node::key) {
             let Some(hash) = firsts.hash(key) else {
                 continue;
             };

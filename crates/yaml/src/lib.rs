@@ -104,7 +104,7 @@ pub struct Tree {
     handles: Vec<TagDirective>,
     documents: Vec<Record>,
     errors: Vec<Error>,
-    frames: Vec<parser::Frame>,
+    frames: Vec<parser::OpenCollection>,
     keys: KeySet,
     aliased_bytes: usize,
 }

@@ -5,7 +5,7 @@ use std::fmt;
 
 use super::Tree;
 use super::arena::{
-    DUPLICATES, Form, KEY, MERGES, NONE, NULLS, ODD_KEY, PROPERTIES, Property, Slot, Style,
+    DUPLICATES, KEY, MERGES, NONE, NULLS, ODD_KEY, PROPERTIES, Property, Slot, SlotKind, Style,
 };
 use super::entries::{EffectiveEntries, Entries, Items, Written};
 use super::key_set::{KeyHash, TAG, is_same_key};
@@ -34,7 +34,7 @@ const EMPTY: Slot = Slot {
     start: 0,
     end: 0,
     more: 0,
-    form: Form::Scalar,
+    form: SlotKind::Scalar,
     style: Style::Plain,
     flags: 0,
 };
@@ -44,7 +44,7 @@ impl<'t> Node<'t> {
     #[inline(always)]
     pub(super) fn new(tree: &'t Tree, own: u32) -> Self {
         let slot = tree.nodes.get(own as usize).unwrap_or(&EMPTY);
-        let is_alias = slot.form == Form::Alias && slot.more != NONE;
+        let is_alias = slot.form == SlotKind::Alias && slot.more != NONE;
         let index = if is_alias { slot.more } else { own };
         Self {
             tree,
@@ -139,7 +139,7 @@ impl<'t> Node<'t> {
             .tree
             .nodes
             .get(self.own_index().wrapping_sub(1) as usize)?;
-        let is_key = before.has(KEY) && matches!(before.form, Form::Scalar | Form::Alias);
+        let is_key = before.has(KEY) && matches!(before.form, SlotKind::Scalar | SlotKind::Alias);
         is_key.then_some(before)
     }
 
@@ -154,9 +154,9 @@ impl<'t> Node<'t> {
     #[inline]
     pub fn kind(self) -> Kind {
         match self.slot().form {
-            Form::Scalar | Form::Alias => Kind::Scalar,
-            Form::Sequence => Kind::Sequence,
-            Form::Mapping => Kind::Mapping,
+            SlotKind::Scalar | SlotKind::Alias => Kind::Scalar,
+            SlotKind::Sequence => Kind::Sequence,
+            SlotKind::Mapping => Kind::Mapping,
         }
     }
 
@@ -188,7 +188,7 @@ impl<'t> Node<'t> {
             return None;
         };
         let may_have =
-            slot.form == Form::Mapping && (first.more & hash.bit() != 0 || !first.keeps_keys());
+            slot.form == SlotKind::Mapping && (first.more & hash.bit() != 0 || !first.keeps_keys());
         if !may_have {
             return None;
         }
@@ -251,7 +251,7 @@ impl<'t> Node<'t> {
     pub fn only(self, key: &str) -> Option<Self> {
         let slot = self.slot();
         let (at, value) = (self.id() + 1, self.id() + 2);
-        let is_one = slot.form == Form::Mapping
+        let is_one = slot.form == SlotKind::Mapping
             && slot.more > value
             && self.slot_at(value).next(value) == slot.more;
         (is_one && self.is_key(at, key)).then(|| self.other(value))
@@ -323,7 +323,7 @@ impl<'t> Node<'t> {
     }
 
     /// Like `entries_written`, for a mapping that might still be open. `end` is the index after its last node.
-    pub(super) fn written(self, end: u32) -> Written<'t> {
+    pub(super) fn entries_until(self, end: u32) -> Written<'t> {
         Written::up_to(self, end)
     }
 
@@ -334,7 +334,7 @@ impl<'t> Node<'t> {
         } else {
             0
         };
-        self.written(end).filter(|value| value.is_null())
+        self.entries_until(end).filter(|value| value.is_null())
     }
 
     /// The items of a sequence.
@@ -348,7 +348,7 @@ impl<'t> Node<'t> {
     pub fn scalars_within(self) -> impl Iterator<Item = Self> {
         let slots = self.tree.nodes.get(self.id() as usize..self.end() as usize);
         let slots = slots.unwrap_or_default().iter().zip(self.id()..);
-        let values = slots.filter(|(slot, _)| slot.form == Form::Scalar && !slot.has(KEY));
+        let values = slots.filter(|(slot, _)| slot.form == SlotKind::Scalar && !slot.has(KEY));
         values.map(move |(_, index)| self.other(index))
     }
 

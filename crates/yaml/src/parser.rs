@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use super::arena::{Form, NONE, NULLS, PROPERTIES, Property, QUOTED, Slot, Style, grow};
+use super::arena::{NONE, NULLS, PROPERTIES, Property, QUOTED, Slot, SlotKind, Style, grow};
 use super::bytes::at;
 use super::error::Error;
 use super::node::Node;
@@ -14,7 +14,7 @@ use crate::Span;
 pub(super) const DEPTH: usize = 1000;
 
 /// The offset to continue at, or an error.
-pub(super) type Step<T = usize> = Result<T, Box<Error>>;
+pub(super) type ParseResult<T = usize> = Result<T, Box<Error>>;
 
 /// The kind of a stack frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,19 +33,19 @@ pub(super) enum FrameKind {
 
 impl FrameKind {
     /// Returns the form and style of the frame's node. The document has no node.
-    fn shape(self) -> (Form, Style) {
+    fn shape(self) -> (SlotKind, Style) {
         match self {
-            Self::Root | Self::Mapping => (Form::Mapping, Style::Block),
-            Self::Sequence | Self::Indentless => (Form::Sequence, Style::Block),
-            Self::FlowMapping | Self::FlowPair => (Form::Mapping, Style::Flow),
-            Self::FlowSequence => (Form::Sequence, Style::Flow),
+            Self::Root | Self::Mapping => (SlotKind::Mapping, Style::Block),
+            Self::Sequence | Self::Indentless => (SlotKind::Sequence, Style::Block),
+            Self::FlowMapping | Self::FlowPair => (SlotKind::Mapping, Style::Flow),
+            Self::FlowSequence => (SlotKind::Sequence, Style::Flow),
         }
     }
 }
 
 /// The token that a frame expects next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum State {
+pub(super) enum Expectation {
     /// Its next entry, or its end.
     Entry,
     /// Flow only: a comma, or its end.
@@ -60,9 +60,9 @@ pub(super) enum State {
 
 /// A collection that is not yet closed.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Frame {
+pub(super) struct OpenCollection {
     pub(super) holder: FrameKind,
-    pub(super) state: State,
+    pub(super) state: Expectation,
     /// The column. An indentless sequence has the column of its mapping, and the document has -1.
     pub(super) indent: i32,
     /// Its node.
@@ -79,12 +79,12 @@ pub(super) struct Frame {
     pub(super) keys: u32,
 }
 
-impl Frame {
+impl OpenCollection {
     /// The frame of a document whose content begins at `at`.
     pub(super) const fn root(at: usize) -> Self {
         Self {
             holder: FrameKind::Root,
-            state: State::Value,
+            state: Expectation::Value,
             indent: -1,
             node: NONE,
             at: at as u32,
@@ -115,7 +115,7 @@ pub(super) struct Parser<'t> {
     /// The bytes of `text`, or a normalized copy of the same length.
     pub(super) bytes: &'t [u8],
     pub(super) tree: &'t mut Tree,
-    pub(super) frames: Vec<Frame>,
+    pub(super) frames: Vec<OpenCollection>,
     pub(super) held: Option<PendingProperties>,
     /// The anchors of the document.
     pub(super) anchors: HashMap<&'t str, u32>,
@@ -160,15 +160,15 @@ impl<'t> Parser<'t> {
 
     /// The innermost open collection. There always is one while a document is read.
     #[inline(always)]
-    pub(super) fn top(&self) -> Frame {
+    pub(super) fn top(&self) -> OpenCollection {
         match self.frames.last() {
             Some(frame) => *frame,
-            None => Frame::root(0),
+            None => OpenCollection::root(0),
         }
     }
 
     #[inline(always)]
-    pub(super) fn set(&mut self, state: State, at: usize) {
+    pub(super) fn set(&mut self, state: Expectation, at: usize) {
         if let Some(frame) = self.frames.last_mut() {
             frame.state = state;
             frame.at = at as u32;
@@ -180,8 +180,8 @@ impl<'t> Parser<'t> {
     pub(super) fn fill(&mut self) {
         if let Some(frame) = self.frames.last_mut() {
             frame.state = match frame.state {
-                State::Key => State::Colon,
-                _ => State::Entry,
+                Expectation::Key => Expectation::Colon,
+                _ => Expectation::Entry,
             };
         }
     }
@@ -235,7 +235,7 @@ impl<'t> Parser<'t> {
 
     /// Adds a scalar that is not a mapping key.
     #[inline(always)]
-    pub(super) fn push_scalar(&mut self, scalar: Scalar) {
+    pub(super) fn push_scalar(&mut self, scalar: ScalarToken) {
         let special =
             scalar.style == Style::Plain && scalar.content().1 <= 5 && self.may_be_special(scalar);
         let tagged = self.held.is_some();
@@ -248,7 +248,7 @@ impl<'t> Parser<'t> {
 
     /// Returns whether a plain scalar of up to five bytes might be null, infinite or NaN.
     #[inline(always)]
-    fn may_be_special(&self, scalar: Scalar) -> bool {
+    fn may_be_special(&self, scalar: ScalarToken) -> bool {
         scalar.content().1 == 0
             || matches!(
                 self.at(scalar.span.0),
@@ -283,11 +283,11 @@ impl<'t> Parser<'t> {
 
     /// Adds a null for an omitted node.
     pub(super) fn push_empty(&mut self, at: usize) {
-        self.push_scalar(Scalar::plain(at, at));
+        self.push_scalar(ScalarToken::plain(at, at));
     }
 
     /// Opens a collection as the expected node.
-    pub(super) fn open(&mut self, holder: FrameKind, indent: i32, at: usize) -> Step<()> {
+    pub(super) fn open(&mut self, holder: FrameKind, indent: i32, at: usize) -> ParseResult<()> {
         if self.frames.len() > DEPTH {
             self.push_empty(at);
             return Err(self.problem(at, at + 1, format!("exceeded max depth of {DEPTH}")));
@@ -302,9 +302,9 @@ impl<'t> Parser<'t> {
             style,
             flags: 0,
         });
-        self.frames.push(Frame {
+        self.frames.push(OpenCollection {
             holder,
-            state: State::Entry,
+            state: Expectation::Entry,
             indent,
             node,
             at: at as u32,
@@ -322,7 +322,7 @@ impl<'t> Parser<'t> {
         let Some(frame) = self.frames.last().copied() else {
             return;
         };
-        if frame.state != State::Entry && frame.state != State::Comma {
+        if frame.state != Expectation::Entry && frame.state != Expectation::Comma {
             self.close_entry();
         }
         let Some(frame) = self.frames.pop() else {
@@ -348,15 +348,15 @@ impl<'t> Parser<'t> {
     pub(super) fn close_entry(&mut self) {
         let frame = self.top();
         match frame.state {
-            State::Value => self.push_empty(frame.at as usize),
-            State::Key => {
+            Expectation::Value => self.push_empty(frame.at as usize),
+            Expectation::Key => {
                 self.empty_key(frame.at as usize);
                 self.push_empty(frame.at as usize);
             }
-            State::Colon => self.push_empty(self.end as usize),
-            State::Entry | State::Comma => {}
+            Expectation::Colon => self.push_empty(self.end as usize),
+            Expectation::Entry | Expectation::Comma => {}
         }
-        self.set(State::Entry, frame.at as usize);
+        self.set(Expectation::Entry, frame.at as usize);
     }
 
     /// Records the first recoverable error.
@@ -370,7 +370,7 @@ impl<'t> Parser<'t> {
 
 /// A scalar that has been delimited.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Scalar {
+pub(super) struct ScalarToken {
     /// All its bytes.
     pub(super) span: (usize, usize),
     /// The indentation of a block scalar.
@@ -380,7 +380,7 @@ pub(super) struct Scalar {
     pub(super) flags: u16,
 }
 
-impl Scalar {
+impl ScalarToken {
     #[inline(always)]
     pub(super) fn plain(start: usize, end: usize) -> Self {
         Self {
@@ -404,7 +404,7 @@ impl Scalar {
             start: self.span.0 as u32,
             end: self.span.1 as u32,
             more: self.indent as u32,
-            form: Form::Scalar,
+            form: SlotKind::Scalar,
             style: self.style,
             flags: self.flags,
         }

@@ -1,6 +1,6 @@
 //! Uses the column of a block node to decide which collection it continues or opens.
 
-use super::parser::{FrameKind, Parser, PendingProperties, Scalar, State, Step};
+use super::parser::{Expectation, FrameKind, ParseResult, Parser, PendingProperties, ScalarToken};
 
 /// The maximum length of an implicit key, in characters.
 pub(super) const KEY_LENGTH: usize = 1024;
@@ -18,10 +18,10 @@ pub(super) struct NodeStart {
 impl Parser<'_> {
     /// Ensures that the innermost collection is a mapping at this column that expects a key.
     #[inline(always)]
-    pub(super) fn entry_of_mapping(&mut self, p: usize, column: i32) -> Step<()> {
+    pub(super) fn entry_of_mapping(&mut self, p: usize, column: i32) -> ParseResult<()> {
         let top = self.top();
         if top.holder == FrameKind::Mapping && top.indent == column {
-            if top.state != State::Entry {
+            if top.state != Expectation::Entry {
                 self.close_entry();
             }
             return Ok(());
@@ -30,7 +30,7 @@ impl Parser<'_> {
     }
 
     #[inline]
-    fn new_mapping(&mut self, p: usize, column: i32) -> Step<()> {
+    fn new_mapping(&mut self, p: usize, column: i32) -> ParseResult<()> {
         let top = self.top();
         if top.indent < column {
             return self.open_block(FrameKind::Mapping, column, p);
@@ -39,7 +39,7 @@ impl Parser<'_> {
             self.close();
             return self.entry_of_mapping(p, column);
         }
-        if top.state == State::Value {
+        if top.state == Expectation::Value {
             return Err(self.no_content(p));
         }
         Err(self.unexpected(p))
@@ -47,10 +47,15 @@ impl Parser<'_> {
 
     /// Opens a block collection as the expected node.
     #[inline]
-    pub(super) fn open_block(&mut self, holder: FrameKind, column: i32, p: usize) -> Step<()> {
+    pub(super) fn open_block(
+        &mut self,
+        holder: FrameKind,
+        column: i32,
+        p: usize,
+    ) -> ParseResult<()> {
         match self.top().state {
-            State::Value => {}
-            State::Key => return Err(self.collection_as_key(p)),
+            Expectation::Value => {}
+            Expectation::Key => return Err(self.collection_as_key(p)),
             _ => return Err(self.unexpected(p)),
         }
         self.fill();
@@ -59,7 +64,11 @@ impl Parser<'_> {
 
     /// Closes the previous entry or opens a mapping for a key. `own` has the key's properties.
     #[inline(always)]
-    pub(super) fn begin_key(&mut self, place: NodeStart, own: PendingProperties) -> Step<()> {
+    pub(super) fn begin_key(
+        &mut self,
+        place: NodeStart,
+        own: PendingProperties,
+    ) -> ParseResult<()> {
         self.entry_of_mapping(place.start, place.column)?;
         self.count();
         if !own.is_none() {
@@ -70,23 +79,23 @@ impl Parser<'_> {
 
     /// Checks that a node other than an implicit key is allowed here. Returns whether it is the key after `?`.
     #[inline(always)]
-    pub(super) fn settle(&mut self, place: NodeStart, own: PendingProperties) -> Step<bool> {
+    pub(super) fn settle(&mut self, place: NodeStart, own: PendingProperties) -> ParseResult<bool> {
         let top = self.top();
         if place.key && place.column == top.indent {
             return Err(self.not_a_key(place.start));
         }
-        if !matches!(top.state, State::Value | State::Key) {
+        if !matches!(top.state, Expectation::Value | Expectation::Key) {
             return Err(self.unexpected(place.start));
         }
         if !own.is_none() {
             self.add_properties(place.start, own)?;
         }
-        Ok(top.state == State::Key)
+        Ok(top.state == Expectation::Key)
     }
 
     /// Adds a scalar after `settle`.
     #[inline(always)]
-    pub(super) fn push_settled(&mut self, key: bool, scalar: Scalar) {
+    pub(super) fn push_settled(&mut self, key: bool, scalar: ScalarToken) {
         self.fill();
         if key {
             self.push_key(scalar);
@@ -101,8 +110,8 @@ impl Parser<'_> {
         p: usize,
         place: NodeStart,
         own: PendingProperties,
-    ) -> Step<()> {
-        if self.top().state == State::Key {
+    ) -> ParseResult<()> {
+        if self.top().state == Expectation::Key {
             return Err(self.collection_as_key(p));
         }
         self.settle(place, own)?;
@@ -110,19 +119,19 @@ impl Parser<'_> {
     }
 
     /// Keeps the properties at the end of a line for the node that comes next.
-    pub(super) fn wait(&mut self, place: NodeStart, own: PendingProperties) -> Step<()> {
+    pub(super) fn wait(&mut self, place: NodeStart, own: PendingProperties) -> ParseResult<()> {
         let top = self.top();
         if place.key && place.column == top.indent {
             return Err(self.not_a_key(place.start));
         }
-        if !matches!(top.state, State::Value | State::Key) {
+        if !matches!(top.state, Expectation::Value | Expectation::Key) {
             return Err(self.unexpected(place.start));
         }
         self.add_properties(place.start, own)
     }
 
     /// Adds to the properties of the node that comes next.
-    fn add_properties(&mut self, p: usize, own: PendingProperties) -> Step<()> {
+    fn add_properties(&mut self, p: usize, own: PendingProperties) -> ParseResult<()> {
         let mut held = self.held.unwrap_or_default();
         if !own.anchor.is_empty() && !held.anchor.is_empty()
             || !own.tag.is_empty() && !held.tag.is_empty()
@@ -140,7 +149,7 @@ impl Parser<'_> {
     }
 
     /// Checks that an implicit key is on one line and within the length limit.
-    pub(super) fn check_implicit_key(&self, place: NodeStart, colon: usize) -> Step<()> {
+    pub(super) fn check_implicit_key(&self, place: NodeStart, colon: usize) -> ParseResult<()> {
         if !place.key {
             return Err(self.value_not_allowed(place.start, colon, place.key));
         }
@@ -154,7 +163,7 @@ impl Parser<'_> {
         self.check_key_length(place, colon)
     }
 
-    pub(super) fn check_key_length(&self, place: NodeStart, colon: usize) -> Step<()> {
+    pub(super) fn check_key_length(&self, place: NodeStart, colon: usize) -> ParseResult<()> {
         let characters = self.text[place.start..colon].chars().count();
         if characters <= KEY_LENGTH {
             return Ok(());

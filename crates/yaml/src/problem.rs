@@ -3,7 +3,7 @@
 use super::bytes::{blank, blanks, line_ends, newline, spaces};
 use super::error::{Error, Message};
 use super::hint;
-use super::parser::{FrameKind, Parser, State};
+use super::parser::{Expectation, FrameKind, Parser};
 
 const VALUE: &str = "mapping values are not allowed in this context";
 const ENTRY: &str = "block sequence entries are not allowed in this context";
@@ -46,7 +46,7 @@ impl Parser<'_> {
             FrameKind::FlowMapping | FrameKind::FlowSequence | FrameKind::FlowPair => {
                 return self.unclosed_flow(p);
             }
-            FrameKind::Root if top.state == State::Value => CONTENT,
+            FrameKind::Root if top.state == Expectation::Value => CONTENT,
             FrameKind::Root => "did not find expected <document start>",
             FrameKind::Sequence => "did not find expected '-' indicator",
             FrameKind::Indentless | FrameKind::Mapping => "did not find expected key",
@@ -163,7 +163,7 @@ impl Parser<'_> {
     /// The error for an indicator character that cannot start a node here.
     #[cold]
     pub(super) fn cannot_start(&self, p: usize) -> Box<Error> {
-        let waits = matches!(self.top().state, State::Value | State::Key);
+        let waits = matches!(self.top().state, Expectation::Value | Expectation::Key);
         match self.at(p) {
             closer @ (b']' | b'}' | b',') => {
                 let error = if waits {
@@ -211,7 +211,7 @@ impl Parser<'_> {
         let opened = frame.and_then(|frame| self.tree.nodes.get(frame.node as usize));
         let opened = opened.map_or(p, |slot| slot.start as usize);
         let message = match self.top().state {
-            State::Comma | State::Colon => {
+            Expectation::Comma | Expectation::Colon => {
                 Message::from(format!("did not find expected ',' or '{closer}'"))
             }
             _ => CONTENT.into(),

@@ -1,9 +1,9 @@
 //! Anchors, tags and aliases.
 
-use super::arena::{Form, NONE, NULLS, ODD_KEY, Slot, Style, TagDirective};
+use super::arena::{NONE, NULLS, ODD_KEY, Slot, SlotKind, Style, TagDirective};
 use super::bytes::{blank, name_end};
 use super::node::{Kind, Node};
-use super::parser::{Parser, PendingProperties, Step};
+use super::parser::{ParseResult, Parser, PendingProperties};
 use super::resolve::{
     REPOSITORY, Tag, {self},
 };
@@ -15,7 +15,7 @@ const MAX_ALIASED: usize = 4 << 20;
 
 impl Parser<'_> {
     /// Reads the anchor or tag at `p` into `own`. Returns the byte after it.
-    pub(super) fn property(&mut self, p: usize, own: &mut PendingProperties) -> Step {
+    pub(super) fn property(&mut self, p: usize, own: &mut PendingProperties) -> ParseResult {
         let anchor = self.at(p) == b'&';
         let slot = if anchor {
             &mut own.anchor
@@ -35,7 +35,7 @@ impl Parser<'_> {
     }
 
     /// The end of the name after `&` or `*` at `p`.
-    fn name(&self, p: usize) -> Step {
+    fn name(&self, p: usize) -> ParseResult {
         let end = name_end(self.bytes, p + 1);
         let next = self.at(end);
         if end == p + 1 || !blank(next) && !b"?:,]}%@`".contains(&next) {
@@ -45,7 +45,7 @@ impl Parser<'_> {
     }
 
     /// The end of the tag at `p`.
-    fn tag(&mut self, p: usize) -> Step {
+    fn tag(&mut self, p: usize) -> ParseResult {
         let verbatim = self.at(p + 1) == b'<';
         let mut end = if verbatim { p + 2 } else { p + 1 };
         while is_uri(self.at(end)) {
@@ -72,7 +72,7 @@ impl Parser<'_> {
         Ok(end)
     }
 
-    fn uri_escape(&self, p: usize) -> Step<()> {
+    fn uri_escape(&self, p: usize) -> ParseResult<()> {
         if self.at(p + 1).is_ascii_hexdigit() && self.at(p + 2).is_ascii_hexdigit() {
             return Ok(());
         }
@@ -80,9 +80,9 @@ impl Parser<'_> {
     }
 
     /// `!handle!suffix` needs a `%TAG` directive.
-    fn known_handle(&self, p: usize, end: usize) -> Step<()> {
+    fn known_handle(&self, p: usize, end: usize) -> ParseResult<()> {
         let handle = handle(&self.text[p..end]);
-        let directives = directive::of_document(self.tree, self.tree.documents.len() as u32);
+        let directives = directive::tag_directives(self.tree, self.tree.documents.len() as u32);
         let declared = |directive: &TagDirective| &self.text[directive.handle.range()] == handle;
         if matches!(handle, "" | "!" | "!!") || directives.iter().any(declared) {
             return Ok(());
@@ -93,7 +93,7 @@ impl Parser<'_> {
     }
 
     /// The end of the alias at `p`.
-    pub(super) fn alias_end(&self, p: usize) -> Step {
+    pub(super) fn alias_end(&self, p: usize) -> ParseResult {
         self.name(p)
     }
 
@@ -125,14 +125,14 @@ impl Parser<'_> {
             start: start as u32,
             end: end as u32,
             more: target,
-            form: Form::Alias,
+            form: SlotKind::Alias,
             style: Style::Plain,
             flags,
         });
     }
 
     /// Resolves the alias at `start..end`.
-    fn target(&mut self, start: usize, end: usize) -> Step<u32> {
+    fn target(&mut self, start: usize, end: usize) -> ParseResult<u32> {
         let name = &self.text[start + 1..end];
         let Some(&target) = self.anchors.get(name) else {
             return Err(self.unknown_anchor(start, end));
@@ -150,7 +150,7 @@ impl Parser<'_> {
     }
 
     /// Counts the nodes that the alias expands to, and enforces the expansion limit of go-yaml.
-    fn charge(&mut self, target: u32, after: u32, start: usize, end: usize) -> Step<()> {
+    fn charge(&mut self, target: u32, after: u32, start: usize, end: usize) -> ParseResult<()> {
         let (before, through) = (self.expanded_before(target), self.expanded_before(after));
         let size = u64::from(after - target) + through.0 - before.0;
         let borrowed = self

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::arena::{Form, JSON, LAZY, ODD_KEY, PROPERTIES, Style};
+use super::arena::{JSON, LAZY, ODD_KEY, PROPERTIES, SlotKind, Style};
 use super::node::{Kind, Node};
 use super::resolve::{
     Plain, Tag, {self},
@@ -29,7 +29,7 @@ pub enum Scalar<'t> {
 impl<'t> Scalar<'t> {
     /// Resolves a text as if it were written without quotes.
     #[must_use]
-    pub fn of_plain(text: &'t str) -> Self {
+    pub fn from_plain(text: &'t str) -> Self {
         Self::new(resolve::plain(text), || text.into())
     }
 
@@ -55,7 +55,7 @@ impl<'t> Node<'t> {
     #[inline]
     pub(super) fn resolved(self) -> Plain {
         let slot = self.slot();
-        if slot.form != Form::Scalar {
+        if slot.form != SlotKind::Scalar {
             return Plain::Null;
         }
         if slot.has(PROPERTIES)
@@ -75,7 +75,7 @@ impl<'t> Node<'t> {
     #[inline]
     pub fn text(self) -> Cow<'t, str> {
         let slot = self.slot();
-        if slot.form != Form::Scalar {
+        if slot.form != SlotKind::Scalar {
             return Cow::Borrowed("");
         }
         if slot.has(LAZY) {
@@ -139,7 +139,7 @@ impl<'t> Node<'t> {
     #[inline]
     pub fn is_str(self) -> bool {
         let slot = self.slot();
-        slot.form == Form::Scalar
+        slot.form == SlotKind::Scalar
             && match slot.style {
                 _ if slot.has(PROPERTIES) => self.resolved() == Plain::String,
                 Style::Plain if !slot.has(LAZY) => resolve::plain(self.content()) == Plain::String,
@@ -188,14 +188,14 @@ impl<'t> Node<'t> {
     pub fn is_null(self) -> bool {
         let slot = self.slot();
         match slot.form {
-            Form::Scalar if slot.has(PROPERTIES) => self.resolved() == Plain::Null,
-            Form::Scalar => {
+            SlotKind::Scalar if slot.has(PROPERTIES) => self.resolved() == Plain::Null,
+            SlotKind::Scalar => {
                 slot.style == Style::Plain
                     && slot.span().len() <= 4
                     && resolve::is_null(self.content())
             }
-            Form::Alias => true,
-            Form::Sequence | Form::Mapping => false,
+            SlotKind::Alias => true,
+            SlotKind::Sequence | SlotKind::Mapping => false,
         }
     }
 
@@ -234,7 +234,10 @@ impl<'t> Node<'t> {
     /// Whether this key is `<<`, which merges another mapping into its own.
     pub(super) fn merges(self) -> bool {
         let slot = self.slot();
-        if slot.form != Form::Scalar || self.is_alias() || slot.has(LAZY) || self.content() != "<<"
+        if slot.form != SlotKind::Scalar
+            || self.is_alias()
+            || slot.has(LAZY)
+            || self.content() != "<<"
         {
             return false;
         }

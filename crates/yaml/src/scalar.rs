@@ -7,7 +7,7 @@ use super::bytes::{
 };
 use super::error::Error;
 use super::lenience;
-use super::parser::{Parser, Scalar, Step};
+use super::parser::{ParseResult, Parser, ScalarToken};
 
 impl Parser<'_> {
     /// Finds the end of a plain scalar in a block, whose first line ends at `p`.
@@ -18,8 +18,8 @@ impl Parser<'_> {
         start: usize,
         p: usize,
         indent: i32,
-    ) -> Step<ScalarEnd> {
-        let mut scalar = Scalar::plain(start, trimmed(self.bytes, start, p));
+    ) -> ParseResult<ScalarEnd> {
+        let mut scalar = ScalarToken::plain(start, trimmed(self.bytes, start, p));
         let mut next = after_line_end(self.bytes, p);
         loop {
             let (line, text) = self.next_text(next, indent)?;
@@ -32,7 +32,7 @@ impl Parser<'_> {
                 return Ok(ScalarEnd::Line(scalar, line));
             }
             let stop = self.plain_stop(text);
-            scalar = Scalar::plain(start, trimmed(self.bytes, text, stop));
+            scalar = ScalarToken::plain(start, trimmed(self.bytes, text, stop));
             scalar.flags = LAZY;
             match self.at(stop) {
                 b':' => return Ok(ScalarEnd::Colon(stop)),
@@ -43,7 +43,7 @@ impl Parser<'_> {
     }
 
     /// The first line from `line` on that is not empty: its start and its text.
-    fn next_text(&self, mut line: usize, indent: i32) -> Step<(usize, usize)> {
+    fn next_text(&self, mut line: usize, indent: i32) -> ParseResult<(usize, usize)> {
         loop {
             let mut text = spaces(self.bytes, line);
             if self.at(text) == b'\t' {
@@ -74,9 +74,9 @@ impl Parser<'_> {
     }
 
     /// Finds the end of a plain scalar in a flow collection, which can span lines.
-    pub(super) fn flow_plain(&mut self, start: usize) -> Step<Scalar> {
+    pub(super) fn flow_plain(&mut self, start: usize) -> ParseResult<ScalarToken> {
         let indent = self.top().indent;
-        let mut scalar = Scalar::plain(start, start);
+        let mut scalar = ScalarToken::plain(start, start);
         let mut p = start;
         let mut end = start;
         loop {
@@ -112,7 +112,7 @@ impl Parser<'_> {
     }
 
     /// Delimits a quoted scalar.
-    pub(super) fn quoted(&mut self, start: usize) -> Step<Scalar> {
+    pub(super) fn quoted(&mut self, start: usize) -> ParseResult<ScalarToken> {
         let single = self.at(start) == b'\'';
         let (end, mut lazy) = if single {
             self.single_end(start)?
@@ -127,7 +127,7 @@ impl Parser<'_> {
             }
             self.check_quoted_lines(start, end);
         }
-        Ok(Scalar {
+        Ok(ScalarToken {
             span: (start, end + 1),
             indent: 0,
             style: if single { Style::Single } else { Style::Double },
@@ -136,7 +136,7 @@ impl Parser<'_> {
     }
 
     /// The closing `'`, and whether there are `''` inside.
-    fn single_end(&self, start: usize) -> Step<(usize, bool)> {
+    fn single_end(&self, start: usize) -> ParseResult<(usize, bool)> {
         let mut p = start + 1;
         let mut escapes = false;
         while let Some(i) = self
@@ -155,7 +155,7 @@ impl Parser<'_> {
     }
 
     /// The closing `"`, and whether there are escapes inside.
-    fn double_end(&mut self, start: usize) -> Step<(usize, bool)> {
+    fn double_end(&mut self, start: usize) -> ParseResult<(usize, bool)> {
         let mut p = start + 1;
         let mut escapes = false;
         while let Some(i) = self
@@ -185,7 +185,7 @@ impl Parser<'_> {
     }
 
     /// The byte after the escape sequence at `p`, by the rules of go-yaml.
-    fn escape_end(&self, p: usize) -> Step<usize> {
+    fn escape_end(&self, p: usize) -> ParseResult<usize> {
         let digits = match self.at(p + 1) {
             b'0' | b'a' | b'b' | b't' | b'\t' | b'n' | b'v' | b'f' | b'r' | b'e' | b' ' | b'"'
             | b'\'' | b'\\' | b'N' | b'_' | b'L' | b'P' | b'\n' => return Ok(p + 2),
@@ -216,7 +216,11 @@ impl Parser<'_> {
     }
 
     /// Delimits a block scalar inside a block of column `parent`. Returns it and the line after it.
-    pub(super) fn block_scalar(&mut self, start: usize, parent: i32) -> Step<(Scalar, usize)> {
+    pub(super) fn block_scalar(
+        &mut self,
+        start: usize,
+        parent: i32,
+    ) -> ParseResult<(ScalarToken, usize)> {
         let (explicit, header) = self.block_header(start)?;
         let mut line = self.rest_of_header(header)?;
         let mut indent = if explicit > 0 {
@@ -244,7 +248,7 @@ impl Parser<'_> {
             line = (newline + 1).min(self.bytes.len());
             text = self.block_indent(&mut line, indent, &mut deepest)?;
         }
-        let scalar = Scalar {
+        let scalar = ScalarToken {
             span: (start, self.boundary(end)),
             indent,
             style: if self.at(start) == b'|' {
@@ -258,7 +262,7 @@ impl Parser<'_> {
     }
 
     /// Returns the explicit indentation of a block scalar (0 if absent), and the end of its indicators.
-    fn block_header(&self, start: usize) -> Step<(usize, usize)> {
+    fn block_header(&self, start: usize) -> ParseResult<(usize, usize)> {
         let mut p = start + 1;
         let mut explicit = 0;
         let mut chomps = false;
@@ -278,7 +282,7 @@ impl Parser<'_> {
     }
 
     /// The line after the header of a block scalar, whose indicators ended at `p`.
-    fn rest_of_header(&mut self, p: usize) -> Step {
+    fn rest_of_header(&mut self, p: usize) -> ParseResult {
         let rest = blanks(self.bytes, p);
         match self.at(rest) {
             byte if line_ends(byte) => Ok(after_line_end(self.bytes, rest)),
@@ -294,7 +298,7 @@ impl Parser<'_> {
 
     /// Skips the empty lines of a block scalar and the indentation of the next one; `line` becomes its start.
     #[inline(always)]
-    fn block_indent(&self, line: &mut usize, indent: usize, deepest: &mut usize) -> Step {
+    fn block_indent(&self, line: &mut usize, indent: usize, deepest: &mut usize) -> ParseResult {
         loop {
             let mut text = spaces(self.bytes, *line);
             if indent > 0 && text - *line > indent {
@@ -318,9 +322,9 @@ impl Parser<'_> {
 /// The token that ends a plain scalar, with its offset.
 pub(super) enum ScalarEnd {
     /// A line that is not part of it.
-    Line(Scalar, usize),
+    Line(ScalarToken, usize),
     /// A comment after it.
-    Comment(Scalar, usize),
+    Comment(ScalarToken, usize),
     /// A `: `, which cannot follow a scalar of several lines.
     Colon(usize),
 }

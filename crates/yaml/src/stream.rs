@@ -2,7 +2,7 @@
 
 use super::bytes::{after_line_end, blanks, line_ends, marker, newline, spaces};
 use super::error::Error;
-use super::parser::{Frame, Parser, State, Step};
+use super::parser::{Expectation, OpenCollection, ParseResult, Parser};
 use super::{Tree, irregular, lenience};
 use crate::Span;
 
@@ -44,7 +44,7 @@ fn refuse_forbidden(tree: &mut Tree, text: &str, forbidden: &[u32]) {
 }
 
 /// The start of a document.
-struct Start {
+struct DocumentStart {
     /// The start of the document's span.
     span: usize,
     /// The offset at which content can start.
@@ -89,7 +89,12 @@ impl Parser<'_> {
     }
 
     /// Finds the start of the next document from `p` on: directives, `---`, or content right away.
-    fn start(&mut self, mut p: usize, from: usize, first: bool) -> Step<Option<Start>> {
+    fn start(
+        &mut self,
+        mut p: usize,
+        from: usize,
+        first: bool,
+    ) -> ParseResult<Option<DocumentStart>> {
         let mut version = false;
         let mut directives = false;
         let mut ended = first;
@@ -111,7 +116,7 @@ impl Parser<'_> {
                 }
                 b'-' if text == p && marker(self.bytes, p) => {
                     let span = if first { from } else { p + 3 };
-                    return Ok(Some(Start {
+                    return Ok(Some(DocumentStart {
                         span,
                         content: p + 3,
                         explicit: true,
@@ -125,7 +130,7 @@ impl Parser<'_> {
                     ended = true;
                 }
                 _ if !directives && (first || self.after_json && self.at(text) == b'{') => {
-                    return Ok(Some(Start {
+                    return Ok(Some(DocumentStart {
                         span: from,
                         content: p,
                         explicit: false,
@@ -146,7 +151,7 @@ impl Parser<'_> {
     }
 
     /// Reads the rest of a line after `...`, where only a comment is allowed. Returns the next line.
-    fn rest_of_marker(&mut self, p: usize) -> Step {
+    fn rest_of_marker(&mut self, p: usize) -> ParseResult {
         let rest = blanks(self.bytes, p + 3);
         match self.at(rest) {
             b'#' => Ok(self.comment(rest)),
@@ -156,11 +161,11 @@ impl Parser<'_> {
     }
 
     /// Reads one document. Returns the offset to continue at.
-    fn document(&mut self, start: &Start) -> usize {
+    fn document(&mut self, start: &DocumentStart) -> usize {
         self.after_json = false;
         self.first = self.upcoming();
         self.frames.clear();
-        self.frames.push(Frame::root(start.content));
+        self.frames.push(OpenCollection::root(start.content));
         let (end, fatal) = match self.content(start) {
             Ok(end) => (end, None),
             Err(error) => {
@@ -183,14 +188,14 @@ impl Parser<'_> {
     }
 
     /// Reads the content of a document up to the next separator, directive, JSON value, or the end of the text.
-    fn content(&mut self, start: &Start) -> Step {
+    fn content(&mut self, start: &DocumentStart) -> ParseResult {
         let mut p = start.content;
         if let Some(end) = self.json(p) {
             return self.after_json(end);
         }
         if start.explicit {
             p = self.value(p)?;
-            if self.at(p.wrapping_sub(1)) == b'\n' && self.top().state == State::Value {
+            if self.at(p.wrapping_sub(1)) == b'\n' && self.top().state == Expectation::Value {
                 p = self.after_mark(p);
                 if let Some(end) = self.json(p) {
                     return self.after_json(end);
@@ -201,7 +206,7 @@ impl Parser<'_> {
     }
 
     /// Another JSON value can follow as the next document.
-    fn after_json(&mut self, end: usize) -> Step {
+    fn after_json(&mut self, end: usize) -> ParseResult {
         let next = self.json_space(end);
         if self.at(next) == b'{' {
             self.after_json = true;

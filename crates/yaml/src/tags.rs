@@ -17,7 +17,7 @@ pub(super) fn full<'t>(tree: &'t Tree, text: &'t str, node: u32, written: &'t st
     let document = tree
         .documents
         .partition_point(|document| document.end <= node) as u32;
-    let directives = directive::of_document(tree, document).iter();
+    let directives = directive::tag_directives(tree, document).iter();
     let declared = directives
         .rev()
         .find(|directive| text.get(directive.handle.range()) == Some(handle));

@@ -9,7 +9,7 @@ const WIDTH: usize = 80;
 
 /// How a string is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Style {
+pub enum QuoteStyle {
     /// Without quotes.
     Plain,
     /// In `'`.
@@ -20,7 +20,7 @@ pub enum Style {
     Literal,
 }
 
-impl Style {
+impl QuoteStyle {
     /// The character before and after the string.
     #[must_use]
     pub fn quote(self) -> &'static str {
@@ -134,24 +134,24 @@ pub fn timestamp(text: &str) -> Option<String> {
 
 /// Follows `yaml_emitter_analyze_scalar` and `yaml_emitter_select_scalar_style`.
 #[must_use]
-pub fn style_of(text: &str) -> Style {
+pub fn style_of(text: &str) -> QuoteStyle {
     // Most texts are one line of ASCII, which is much faster to test by bytes.
     let is_ascii_line = text.bytes().all(|byte| matches!(byte, b' '..=b'~'));
     if !is_ascii_line && text.contains(|c| !is_printable(c)) {
-        return Style::Double;
+        return QuoteStyle::Double;
     }
     if !is_ascii_line && text.contains('\n') {
         return if text.ends_with(' ') || text.contains(" \n") {
-            Style::Double
+            QuoteStyle::Double
         } else {
-            Style::Literal
+            QuoteStyle::Literal
         };
     }
-    if !matches!(Scalar::of_plain(text), Scalar::Str(_))
+    if !matches!(Scalar::from_plain(text), Scalar::Str(_))
         || timestamp(text).is_some()
         || is_sexagesimal(text)
     {
-        return Style::Double;
+        return QuoteStyle::Double;
     }
     let starts_with_indicator = match text.as_bytes() {
         [b'-' | b'?']
@@ -168,9 +168,9 @@ pub fn style_of(text: &str) -> Style {
             .windows(2)
             .any(|pair| matches!(pair, b": " | b" #"));
     if starts_with_indicator || has_indicator || !is_ascii_line && text.contains(is_break) {
-        Style::Single
+        QuoteStyle::Single
     } else {
-        Style::Plain
+        QuoteStyle::Plain
     }
 }
 

@@ -7,7 +7,7 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 use seaworthy_base::finding::Severity;
 use seaworthy_engine::SetContext;
-use seaworthy_model::{Object, Release};
+use seaworthy_model::{ChartRelease, Object};
 
 const DEFINITION: (&str, &str) = ("apiextensions.k8s.io", "CustomResourceDefinition");
 
@@ -17,7 +17,7 @@ pub(super) fn check(context: &SetContext) {
     }
     let mut defined: FxHashMap<&str, Vec<usize>> = FxHashMap::default();
     for (index, object) in context.indexed() {
-        let groups = Release::of(object).map(|release| release.defines());
+        let groups = ChartRelease::of(object).map(|release| release.defines());
         for group in groups.into_iter().flatten() {
             defined.entry(group).or_default().push(index);
         }

@@ -16,7 +16,7 @@ impl<'n> Mentions<'n> {
         let mut by_name: FxHashMap<_, [Option<usize>; 2]> = FxHashMap::default();
         for (index, object) in set.indexed() {
             let mut is_own = true;
-            let words = words(object.root.raw()).filter(|word| prefixes.has(word));
+            let words = split_words(object.root.raw()).filter(|word| prefixes.has(word));
             let words = words.filter_map(|word| str::from_utf8(word).ok());
             for name in words.filter_map(|word| named(word, names)) {
                 // The first occurrence is the object's own name.
@@ -77,7 +77,7 @@ impl PrefixFilter {
 }
 
 /// Splits text at characters that are invalid in names.
-fn words(text: &str) -> impl Iterator<Item = &[u8]> {
+fn split_words(text: &str) -> impl Iterator<Item = &[u8]> {
     text.as_bytes().split(|byte| !IN_NAMES[usize::from(*byte)])
 }
 

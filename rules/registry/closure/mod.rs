@@ -14,7 +14,7 @@ use super::release;
 
 /// A registry's dependency on a workload.
 #[derive(Debug)]
-pub(super) struct Need {
+pub(super) struct RegistryNeed {
     /// The workload's role, such as `the cluster DNS`, as the subject of the message.
     pub(super) subject_text: &'static str,
     /// The location that shows the dependency.
@@ -23,11 +23,11 @@ pub(super) struct Need {
 }
 
 /// Returns the registry's dependency on a workload that pulls from it, if any.
-pub(super) fn need(registries: &Registries, pull: &Pull) -> Option<Need> {
+pub(super) fn need(registries: &Registries, pull: &Pull) -> Option<RegistryNeed> {
     let object = pull.image.object;
     let registry = &registries.all[pull.registry];
     if registry.members.contains(&object) {
-        return Some(Need::certain("the registry", None));
+        return Some(RegistryNeed::certain("the registry", None));
     }
     let roles = registries.graph.roles();
     let first = roles.partition_point(|(other, _)| *other < object);
@@ -38,7 +38,7 @@ pub(super) fn need(registries: &Registries, pull: &Pull) -> Option<Need> {
     by_role.or_else(|| webhooks::admits(registries, registry, object))
 }
 
-impl Need {
+impl RegistryNeed {
     fn certain(subject_text: &'static str, because: Option<Label>) -> Self {
         Self {
             subject_text,
@@ -56,21 +56,21 @@ impl Need {
     }
 }
 
-fn by_role(registries: &Registries, pull: &Pull, role: WorkloadRole) -> Option<Need> {
+fn by_role(registries: &Registries, pull: &Pull, role: WorkloadRole) -> Option<RegistryNeed> {
     let set = registries.graph.set;
     let registry = &registries.all[pull.registry];
     let object = pull.image.object;
     match role {
-        WorkloadRole::Network => Some(Need::certain("the network plugin", None)),
-        WorkloadRole::KubeProxy => Some(Need::certain("kube-proxy", None)),
+        WorkloadRole::Network => Some(RegistryNeed::certain("the network plugin", None)),
+        WorkloadRole::KubeProxy => Some(RegistryNeed::certain("kube-proxy", None)),
         WorkloadRole::ClusterDns if is_cluster_dns(registries, object) => {
-            Some(Need::certain("the cluster DNS", None))
+            Some(RegistryNeed::certain("the cluster DNS", None))
         }
         WorkloadRole::Database | WorkloadRole::ObjectStore => {
             let own = release::key(set, *registry.members.first()?);
-            let shared =
-                matches!(own, release::Release::Named(..)) && own == release::key(set, object);
-            shared.then(|| Need::likely("the registry's backend", None))
+            let shared = matches!(own, release::ReleaseIdentity::Named(..))
+                && own == release::key(set, object);
+            shared.then(|| RegistryNeed::likely("the registry's backend", None))
         }
         WorkloadRole::IngressController => controller(registries, registry, object),
         WorkloadRole::LoadBalancer => {
@@ -83,7 +83,7 @@ fn by_role(registries: &Registries, pull: &Pull, role: WorkloadRole) -> Option<N
                 .find(|hop| hop.via == HopKind::LoadBalancer)?;
             let words = "registry uses a load balancer";
             let label = label_in(set, hop.end.object, hop.end.node, words);
-            Some(Need::likely("the load balancer", Some(label)))
+            Some(RegistryNeed::likely("the load balancer", Some(label)))
         }
         // Rook's toolbox has the image of its daemons.
         WorkloadRole::Storage if set.objects[object].name.ends_with("-tools") => None,
@@ -107,7 +107,7 @@ fn controller<'t>(
     registries: &Registries<'_, 't>,
     registry: &Registry<'t>,
     object: usize,
-) -> Option<Need> {
+) -> Option<RegistryNeed> {
     let graph = registries.graph;
     let mut hops = registry
         .addresses
@@ -132,7 +132,7 @@ fn controller<'t>(
     let node = class.unwrap_or(hop.end.node);
     let words = format!("{} needs the controller", title(route));
     let because = label_in(graph.set, hop.end.object, node, words);
-    Some(Need {
+    Some(RegistryNeed {
         subject_text: "the ingress controller",
         because: Some(because),
         confidence,

@@ -4,10 +4,10 @@ use seaworthy_engine::{Anchor, label_in};
 use seaworthy_model::graph::{Reference, Referent};
 use seaworthy_model::{HopKind, Workload};
 
-use super::{Need, Registries, Registry, title};
+use super::{Registries, Registry, RegistryNeed, title};
 
 /// A certificate of a route to the registry that cert-manager issues.
-pub(super) fn certificate(registries: &Registries, registry: &Registry) -> Option<Need> {
+pub(super) fn certificate(registries: &Registries, registry: &Registry) -> Option<RegistryNeed> {
     let set = registries.graph.set;
     let mut routes = registry
         .addresses
@@ -27,7 +27,7 @@ pub(super) fn certificate(registries: &Registries, registry: &Registry) -> Optio
         })?;
         let words = "registry certificate requested here";
         let label = label_in(set, hop.end.object, Anchor::Key(issuer), words);
-        Some(Need::likely("the certificate issuer", Some(label)))
+        Some(RegistryNeed::likely("the certificate issuer", Some(label)))
     })
 }
 
@@ -40,7 +40,7 @@ const SECRET_MAKERS: &[(&str, &str)] = &[
 ];
 
 /// Finds a required Secret that an operator creates.
-pub(super) fn waits(registries: &Registries, registry: &Registry) -> Option<Need> {
+pub(super) fn waits(registries: &Registries, registry: &Registry) -> Option<RegistryNeed> {
     let graph = registries.graph;
     let members = registry
         .members
@@ -63,6 +63,6 @@ pub(super) fn waits(registries: &Registries, registry: &Registry) -> Option<Need
         let (_, maker) = makers.next()?;
         let words = format!("Secret created from {}", title(maker));
         let label = label_in(graph.set, member.index, reference.name, words);
-        Some(Need::likely("the secret operator", Some(label)))
+        Some(RegistryNeed::likely("the secret operator", Some(label)))
     })
 }

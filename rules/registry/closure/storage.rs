@@ -5,10 +5,14 @@ use std::borrow::Cow;
 use seaworthy_engine::label_in;
 use seaworthy_model::{Workload, graph};
 
-use super::{Need, Registries, Registry};
+use super::{Registries, Registry, RegistryNeed};
 
 /// Matches the driver of the registry's volume, by the provisioner name in its arguments or image.
-pub(super) fn drives(registries: &Registries, registry: &Registry, object: usize) -> Option<Need> {
+pub(super) fn drives(
+    registries: &Registries,
+    registry: &Registry,
+    object: usize,
+) -> Option<RegistryNeed> {
     let graph = registries.graph;
     let driver = graph.workload(object)?;
     let members = registry
@@ -34,7 +38,7 @@ pub(super) fn drives(registries: &Registries, registry: &Registry, object: usize
             node,
             "registry volume uses this class",
         );
-        Some(Need {
+        Some(RegistryNeed {
             subject_text: "the storage driver",
             because: Some(because),
             confidence,

@@ -2,10 +2,14 @@
 
 use seaworthy_engine::label_in;
 
-use super::{Need, Registries, Registry, title};
+use super::{Registries, Registry, RegistryNeed, title};
 
 /// Finds a fail-closed webhook that this object serves and that intercepts the registry's pods.
-pub(super) fn admits(registries: &Registries, registry: &Registry, object: usize) -> Option<Need> {
+pub(super) fn admits(
+    registries: &Registries,
+    registry: &Registry,
+    object: usize,
+) -> Option<RegistryNeed> {
     let graph = registries.graph;
     let set = graph.set;
     let server = graph.workload(object)?;
@@ -37,5 +41,5 @@ pub(super) fn admits(registries: &Registries, registry: &Registry, object: usize
         title(&set.objects[configuration])
     );
     let label = label_in(set, configuration, webhook.name(), words);
-    Some(Need::likely("the admission webhook", Some(label)))
+    Some(RegistryNeed::likely("the admission webhook", Some(label)))
 }

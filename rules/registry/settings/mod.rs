@@ -11,7 +11,7 @@ use file::FileSettings;
 
 /// The settings of one registry container.
 #[derive(Clone, Debug)]
-pub(super) struct Settings<'t> {
+pub(super) struct RegistrySettings<'t> {
     /// The container that keeps the images.
     pub(super) container: Container<'t>,
     pub(super) software: Software,
@@ -59,7 +59,7 @@ const FILES: &[&str] = &[
     "/etc/zot/config.json",
 ];
 
-impl<'t> Settings<'t> {
+impl<'t> RegistrySettings<'t> {
     /// The settings of a workload's first container that keeps images.
     pub(super) fn of<'s>(graph: Graph<'s, 't>, workload: Workload<'s, 't>) -> Option<Self> {
         let mut programs = workload

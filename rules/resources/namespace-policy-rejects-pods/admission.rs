@@ -6,9 +6,9 @@ use seaworthy_engine::{Anchor, SetContext, label_in};
 use seaworthy_model::{Level, ObjectSet};
 use seaworthy_yaml::Node;
 
-use super::Namespace;
+use super::NamespaceContent;
 
-pub(super) fn check(context: &SetContext, namespace: &Namespace) {
+pub(super) fn check(context: &SetContext, namespace: &NamespaceContent) {
     let Some(index) = namespace.object else {
         return;
     };

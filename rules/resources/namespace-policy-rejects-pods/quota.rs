@@ -2,16 +2,16 @@
 
 use std::borrow::Cow;
 
-use seaworthy_api::{Resource, resources};
+use seaworthy_api::{ApiResource, resources};
 use seaworthy_base::value::Quantity;
-use seaworthy_engine::{Anchor, Diagnostic, SetContext};
-use seaworthy_model::{Container, Object, ObjectSet, Role, Workload, defaults};
+use seaworthy_engine::{Anchor, SetContext, ViolationBuilder};
+use seaworthy_model::{Container, ContainerKind, Object, ObjectSet, Workload, defaults};
 use seaworthy_yaml::Node;
 
-use super::Namespace;
-use crate::resources::amount::{Amount, amount, amounts};
+use super::NamespaceContent;
+use crate::resources::amount::{WrittenQuantity, amount, amounts};
 
-pub(super) fn check(context: &SetContext, namespace: &Namespace) {
+pub(super) fn check(context: &SetContext, namespace: &NamespaceContent) {
     for &quota in &namespace.quotas {
         let spec = context.objects[quota].root.get("spec");
         // Scoped quotas are not evaluated.
@@ -38,7 +38,7 @@ pub(super) fn check(context: &SetContext, namespace: &Namespace) {
 
 fn workloads<'s, 't>(
     set: &'s ObjectSet<'t>,
-    namespace: &'s Namespace,
+    namespace: &'s NamespaceContent,
 ) -> impl Iterator<Item = Workload<'s, 't>> {
     let objects = namespace.objects.iter();
     objects.filter_map(|&index| set.workload(index))
@@ -50,11 +50,11 @@ struct QuotaRequirement<'h, 't> {
     key: &'h str,
     list: &'static str,
     resource: &'static str,
-    most: &'h Amount<'t>,
+    most: &'h WrittenQuantity<'t>,
 }
 
 impl<'h, 't> QuotaRequirement<'h, 't> {
-    fn of((key, most): &'h (Cow<'t, str>, Amount<'t>)) -> Option<Self> {
+    fn of((key, most): &'h (Cow<'t, str>, WrittenQuantity<'t>)) -> Option<Self> {
         let (list, resource) = match &**key {
             "cpu" | "requests.cpu" => ("requests", "cpu"),
             "memory" | "requests.memory" => ("requests", "memory"),
@@ -98,7 +98,7 @@ fn unset(
     (workload, container): (Workload, Container),
     requirements: &[QuotaRequirement],
 ) -> Option<()> {
-    if container.role == Role::Ephemeral {
+    if container.kind == ContainerKind::Ephemeral {
         return None;
     }
     let unset: Vec<_> = requirements
@@ -137,7 +137,7 @@ fn unset(
 /// Reports pods whose total exceeds the quota.
 fn sum(
     context: &SetContext,
-    namespace: &Namespace,
+    namespace: &NamespaceContent,
     quota: usize,
     requirement: &QuotaRequirement,
 ) -> Option<()> {
@@ -148,7 +148,8 @@ fn sum(
             continue;
         };
         let regular = workload.pod.containers();
-        let regular = regular.filter(|it| matches!(it.role, Role::Regular | Role::Sidecar));
+        let regular =
+            regular.filter(|it| matches!(it.kind, ContainerKind::Regular | ContainerKind::Sidecar));
         let mut own = Quantity::from_units(0);
         for container in regular {
             let value = requirement.value(container.node).and_then(amount);
@@ -187,10 +188,10 @@ fn pods(workload: Workload) -> Option<i64> {
 /// Reports more objects than the quota allows.
 fn count<'c, 't>(
     context: &'c SetContext<'_, 't>,
-    namespace: &Namespace,
+    namespace: &NamespaceContent,
     quota: usize,
-    (key, most): &(Cow<'t, str>, Amount<'t>),
-) -> Option<Diagnostic<'c>> {
+    (key, most): &(Cow<'t, str>, WrittenQuantity<'t>),
+) -> Option<ViolationBuilder<'c>> {
     let counted = CountedResource::of(key)?;
     let objects = namespace
         .objects
@@ -214,7 +215,7 @@ fn count<'c, 't>(
 
 /// The objects that a quota key counts.
 enum CountedResource {
-    Objects(&'static Resource),
+    Objects(&'static ApiResource),
     LoadBalancers,
     NodePorts,
 }

@@ -1,16 +1,16 @@
 //! Checks LimitRanges, following `plugin/pkg/admission/limitranger` of Kubernetes.
 
 use seaworthy_engine::{SetContext, label_in};
-use seaworthy_model::{Object, Role};
+use seaworthy_model::{ContainerKind, Object};
 use seaworthy_yaml::Node;
 
-use super::Namespace;
-use crate::resources::amount::{Amount, amount, amounts};
+use super::NamespaceContent;
+use crate::resources::amount::{WrittenQuantity, amount, amounts};
 
-pub(super) fn check(context: &SetContext, namespace: &Namespace) {
+pub(super) fn check(context: &SetContext, namespace: &NamespaceContent) {
     for &range in &namespace.ranges {
         for limit in context.objects[range].root.items_at("/spec/limits") {
-            let item = Item {
+            let item = LimitRangeItem {
                 context,
                 range,
                 limit,
@@ -28,13 +28,13 @@ pub(super) fn check(context: &SetContext, namespace: &Namespace) {
 }
 
 /// One entry of a LimitRange.
-struct Item<'s, 't> {
+struct LimitRangeItem<'s, 't> {
     context: &'s SetContext<'s, 't>,
     range: usize,
     limit: Node<'t>,
 }
 
-impl<'t> Item<'_, 't> {
+impl<'t> LimitRangeItem<'_, 't> {
     fn containers(&self, index: usize) {
         let Some(workload) = self.context.workload(index) else {
             return;
@@ -43,7 +43,7 @@ impl<'t> Item<'_, 't> {
             let Some(resources) = container.node.get("resources") else {
                 continue;
             };
-            if container.role == Role::Ephemeral {
+            if container.kind == ContainerKind::Ephemeral {
                 continue;
             }
             let subject_text = format!("container `{}`", container.name());
@@ -83,7 +83,7 @@ impl<'t> Item<'_, 't> {
         subject_text: &str,
         list: &str,
         resource: &str,
-        own: &Amount<'t>,
+        own: &WrittenQuantity<'t>,
     ) {
         let bound = |field| amount(self.limit.get(field)?.get(resource)?);
         let above = bound("max").filter(|most| own.value > most.value);
@@ -125,7 +125,7 @@ impl<'t> Item<'_, 't> {
         });
     }
 
-    fn label(&self, bound: &Amount<'t>) -> seaworthy_base::finding::Label {
+    fn label(&self, bound: &WrittenQuantity<'t>) -> seaworthy_base::finding::Label {
         label_in(self.context, self.range, bound.node, "bound set here")
     }
 }

@@ -8,7 +8,7 @@ use seaworthy_base::finding::{Finding, ObjectName};
 use seaworthy_project::source::shown;
 use serde_json::{Value, json};
 
-use crate::config::read::{Key, Keyed, key};
+use crate::config::read::{KeyDefinition, Keyed, key};
 
 /// Longer values are cut to this many characters.
 const LONGEST: usize = 80;
@@ -47,7 +47,7 @@ impl FindingKey {
 impl Keyed for FindingKey {
     const NAME: &'static str = "the finding";
 
-    fn keys() -> Vec<Key<Self>> {
+    fn keys() -> Vec<KeyDefinition<Self>> {
         vec![
             key(
                 "path",

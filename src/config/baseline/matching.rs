@@ -72,13 +72,13 @@ fn without_path(known: &FindingKey) -> FindingKey {
 }
 
 /// A container, by its object and its name.
-type Container = (Option<Arc<str>>, Arc<str>);
+type ContainerKey = (Option<Arc<str>>, Arc<str>);
 
 /// Maps old container names to new ones. A container counts as renamed if it has exactly the same findings.
 fn renamed_containers(
     old: &[Option<FindingKey>],
     new: &[Option<FindingKey>],
-) -> HashMap<Container, Arc<str>> {
+) -> HashMap<ContainerKey, Arc<str>> {
     let mut fresh = by_container(new.iter().flatten());
     let mut renamed = HashMap::new();
     for (old, findings) in by_container(old.iter().flatten()) {
@@ -95,8 +95,8 @@ fn renamed_containers(
 /// The findings of each container, without its name, sorted.
 fn by_container<'k>(
     all: impl Iterator<Item = &'k FindingKey>,
-) -> BTreeMap<Container, Vec<FindingKey>> {
-    let mut containers = BTreeMap::<Container, Vec<FindingKey>>::new();
+) -> BTreeMap<ContainerKey, Vec<FindingKey>> {
+    let mut containers = BTreeMap::<ContainerKey, Vec<FindingKey>>::new();
     for known in all {
         if let Some(container) = &known.container {
             let container = (known.object.clone(), container.clone());

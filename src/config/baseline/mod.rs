@@ -21,7 +21,7 @@ use seaworthy_yaml::{Node, Syntax, Tree};
 use serde_json::Value;
 
 use super::find::ConfigError;
-use super::read::{Key, Keyed, Noun, Read, Reader, key, mark};
+use super::read::{ConfigReader, KeyDefinition, Keyed, Noun, Read, key, mark};
 use key::{FindingKey, KeyBuilder};
 
 /// The version of the file that is written and read.
@@ -31,13 +31,13 @@ const VERSION: u32 = 1;
 #[derive(Debug, Default)]
 pub struct Baseline {
     version: Option<u32>,
-    entries: Vec<Entry>,
+    entries: Vec<BaselineEntry>,
     path: PathBuf,
 }
 
 /// One finding in the baseline, with its location if it was read from the file.
 #[derive(Clone, Debug, Default)]
-struct Entry {
+struct BaselineEntry {
     known: FindingKey,
     place: Option<ResolvedLocation>,
 }
@@ -51,10 +51,10 @@ impl Baseline {
     pub fn load(file: &Path) -> Result<Self, ConfigError> {
         let text = confine_link(file)
             .and_then(|()| read_file(file))
-            .map_err(|error| ConfigError::of_text(file, error))?;
+            .map_err(|error| ConfigError::from_text(file, error))?;
         let mut tree = Tree::default();
         tree.parse(&text, Syntax::Json);
-        let mut reader = Reader::new(Locator::new(shown(file).into(), &text));
+        let mut reader = ConfigReader::new(Locator::new(shown(file).into(), &text));
         let baseline: Self = reader.root(&tree).unwrap_or_default();
         if reader.problems.is_empty() && baseline.version != Some(VERSION) {
             let message =
@@ -117,7 +117,7 @@ impl Baseline {
         let scope = RunScope::of(report, &keys);
         let shown =
             seaworthy_report::shown(report, view).filter(|finding| finding.hidden.is_none());
-        let shown = shown.map(|finding| Entry {
+        let shown = shown.map(|finding| BaselineEntry {
             known: keys.known(finding),
             place: None,
         });
@@ -188,7 +188,7 @@ struct RunScope<'r> {
 impl<'r> RunScope<'r> {
     fn of(report: &'r Report, keys: &'r KeyBuilder) -> Self {
         let inputs = report.coverage.entries.iter();
-        let inputs = inputs.filter(|input| input.outcome != Outcome::NotUnderstood);
+        let inputs = inputs.filter(|input| input.outcome != Outcome::NotChecked);
         Self {
             rules: report.rules.iter().map(|info| &*info.id).collect(),
             paths: inputs.map(|input| keys.path(&input.path)).collect(),
@@ -204,7 +204,7 @@ impl<'r> RunScope<'r> {
     }
 }
 
-impl Entry {
+impl BaselineEntry {
     fn stale_problem(&self) -> Option<Problem> {
         let FindingKey {
             rule, object, path, ..
@@ -222,7 +222,7 @@ impl Entry {
 impl Keyed for Baseline {
     const NAME: &'static str = "the baseline";
 
-    fn keys() -> Vec<Key<Self>> {
+    fn keys() -> Vec<KeyDefinition<Self>> {
         vec![
             key(
                 "version",
@@ -238,7 +238,7 @@ impl Keyed for Baseline {
     }
 }
 
-impl Read for Entry {
+impl Read for BaselineEntry {
     fn noun() -> Noun {
         Noun::new("a finding", "findings")
     }
@@ -247,7 +247,7 @@ impl Read for Entry {
         FindingKey::schema_of_keys()
     }
 
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+    fn read(node: Node<'_>, reader: &mut ConfigReader<'_>) -> Option<Self> {
         let known = FindingKey::read_keys(node, reader)?;
         let place = Some(reader.places.place(mark(node)));
         Some(Self { known, place })

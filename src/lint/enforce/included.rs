@@ -18,10 +18,10 @@ use crate::lint::coverage::gap;
 use crate::lint::file_policy::VariantEngine;
 use crate::lint::file_set::{FileSet, GroupedBy};
 use crate::lint::load::parse;
-use crate::lint::rendered::Part;
+use crate::lint::rendered::SetRendering;
 use crate::lint::{Input, Linter, Loaded, PlaceOf, SetResult, set};
 
-struct Run<'a> {
+struct InclusionSearch<'a> {
     /// Has only the enforced rules about single objects.
     linter: Linter<'a>,
     project: &'a Loaded<'a>,
@@ -48,7 +48,7 @@ impl Linter<'_> {
             .map(|policy| policy.only_enforced(is_about_object));
         let deployed = rendered.parts().filter(|part| part.unit.owner.is_some());
         let deployed = deployed.flat_map(|part| part.unit.rendering.consumed());
-        let run = Run {
+        let run = InclusionSearch {
             linter: Linter {
                 variants: self
                     .variants
@@ -112,7 +112,7 @@ pub(in crate::lint) fn add_unreported(findings: &mut Vec<Finding>, included: Vec
     }
 }
 
-impl Run<'_> {
+impl InclusionSearch<'_> {
     /// Checks the documents that `kubectl apply` would take from a file. `is_plain` says that an ordinary set has its objects.
     fn file(&self, source: &Source, is_plain: bool) -> Option<SetResult> {
         let mut text = source.read().ok()?;
@@ -156,7 +156,7 @@ impl Run<'_> {
         Some(result)
     }
 
-    fn part(&self, part: &Part) -> SetResult {
+    fn part(&self, part: &SetRendering) -> SetResult {
         let mut inputs = Vec::new();
         let Loaded {
             rendered, purposes, ..
@@ -164,7 +164,7 @@ impl Run<'_> {
         rendered.complete(
             &[],
             std::slice::from_ref(part),
-            &|path, text| purposes.of_file(path, text),
+            &|path, text| purposes.file_purpose(path, text),
             &mut inputs,
         );
         let mut result = self.lint(&part.file, inputs, vec![part.clone()]);
@@ -185,11 +185,11 @@ impl Run<'_> {
             is_applicable && !(rendering.output.gaps.is_empty() && rendering.undecided.is_empty());
         result
             .entries
-            .retain(|entry| has_gaps && entry.outcome == Outcome::NotUnderstood);
+            .retain(|entry| has_gaps && entry.outcome == Outcome::NotChecked);
         result
     }
 
-    fn lint(&self, path: &Arc<str>, inputs: Vec<Input>, parts: Vec<Part>) -> SetResult {
+    fn lint(&self, path: &Arc<str>, inputs: Vec<Input>, parts: Vec<SetRendering>) -> SetResult {
         let sources = Vec::from_iter(parts.is_empty().then_some(SourceId(0)));
         let file_set = FileSet {
             parts,

@@ -10,16 +10,16 @@ use super::coverage::gap;
 use super::source_map::SourceMap;
 use super::{Input, Linter};
 use crate::config::Policy;
-use seaworthy_base::finding::{Concern, Entry};
+use seaworthy_base::finding::{Concern, FileCoverage};
 use seaworthy_base::span::Location;
-use seaworthy_engine::{Fields, Rule};
+use seaworthy_engine::{DecidingFields, Rule};
 use seaworthy_model::ObjectSet;
 use seaworthy_yaml::Node;
 
 /// The enforced rules for which a value from the cluster can hide a finding.
 #[derive(Debug, Default)]
 pub(super) struct Enforced<'r> {
-    fields: Vec<(&'r Rule, Fields<'r>)>,
+    fields: Vec<(&'r Rule, DecidingFields<'r>)>,
 }
 
 impl<'r> Enforced<'r> {
@@ -41,7 +41,7 @@ impl<'r> Enforced<'r> {
         set: &ObjectSet<'_>,
         inputs: &[Input],
         map: &SourceMap<'_>,
-    ) -> Vec<Entry> {
+    ) -> Vec<FileCoverage> {
         let path = |location: Location| &inputs[location.source.0 as usize].path;
         let mut gaps = Vec::new();
         for text in map.texts.iter().filter(|_| !self.fields.is_empty()) {
@@ -91,7 +91,7 @@ impl Linter<'_> {
 }
 
 /// The fields that decide a rule. A loaded built-in rule lacks the examples that name them.
-fn fields_of(rule: &Rule) -> Fields<'_> {
+fn fields_of(rule: &Rule) -> DecidingFields<'_> {
     let built_in = seaworthy_rules::embedded::whole(&rule.id).ok();
-    Fields::new(rule, built_in.as_ref().unwrap_or(&rule.file))
+    DecidingFields::new(rule, built_in.as_ref().unwrap_or(&rule.file))
 }

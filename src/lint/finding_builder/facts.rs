@@ -1,7 +1,7 @@
 //! The facts about one violation that can hide its finding: the purpose of its place, and its suppression.
 
 use seaworthy_base::finding::{
-    Class, FilePurpose, Purpose, Suppression, SuppressionKind, Violation,
+    FilePurpose, Purpose, RuleClass, Suppression, SuppressionKind, Violation,
 };
 use seaworthy_base::span::Location;
 use seaworthy_base::value::placeholder;
@@ -65,7 +65,7 @@ impl FindingBuilder<'_, '_> {
                 || node.kind() != Kind::Scalar && node.is_empty()
                 || node.as_str().is_some_and(|text| text.is_empty())
         };
-        let lacks_value = matches!(rule.file.class, Some(Class::Value | Class::Name))
+        let lacks_value = matches!(rule.file.class, Some(RuleClass::Value | RuleClass::Name))
             && (violation.missing.is_some()
                 || object
                     .and_then(|object| object.root.at(pointer))

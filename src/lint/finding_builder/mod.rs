@@ -9,8 +9,8 @@ use std::sync::Arc;
 use rustc_hash::{FxHashMap, FxHashSet};
 use seaworthy_base::files::Lines;
 use seaworthy_base::finding::{
-    ApiServerAction, Class, Delivery, Edit, Excerpt, Facts, Finding, Fix, ObjectName, Related,
-    ResolvedLocation, Severity, Violation,
+    ApiServerAction, Delivery, Edit, Excerpt, Facts, Finding, Fix, ObjectName, Related,
+    ResolvedLocation, RuleClass, Severity, Violation,
 };
 use seaworthy_base::span::{Location, SourceId};
 use seaworthy_engine::{Rule, RuleViolation};
@@ -43,7 +43,7 @@ pub(super) struct FindingBuilder<'a, 'r> {
     /// Whether the change under review repairs a build of the set. What that build produces affects all other objects.
     was_unbuilt: bool,
     is_unbuilt: bool,
-    texts: Vec<Text<'a>>,
+    texts: Vec<SetText<'a>>,
     fixes: FixResolver<'a>,
     marks: RefCell<Vec<TrackedDirective>>,
     directive_index: suppress::DirectiveIndex,
@@ -58,7 +58,7 @@ pub(super) struct FindingBuilder<'a, 'r> {
 }
 
 /// One text of the set.
-struct Text<'a> {
+struct SetText<'a> {
     path: Arc<str>,
     text: &'a str,
     lines: Lines<'a>,
@@ -75,7 +75,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
     ) -> Self {
         let text = |input: &'a Input| {
             let text = input.text.as_deref().unwrap_or_default();
-            Text {
+            SetText {
                 path: input.path.clone(),
                 text,
                 lines: Lines::new(text),
@@ -150,7 +150,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         let (rule, map) = (&self.linter.rules[index], self.policies.map);
         let pointer = pointer(set, &violation);
         let is_about_name = pointer.ends_with("/name")
-            && (pointer != "/metadata/name" || rule.file.class == Some(Class::Name));
+            && (pointer != "/metadata/name" || rule.file.class == Some(RuleClass::Name));
         let fix = self.fix(rule, &violation);
         let node = violation
             .object
@@ -215,7 +215,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
                 .map(Arc::from),
             fix,
             facts,
-            ..of_rule(self.linter, index, violation, severity, place)
+            ..bare_finding(self.linter, index, violation, severity, place)
         })
     }
 
@@ -242,7 +242,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             .text
             .as_ref()
             .err()
-            .filter(|error| error.fault != seaworthy_base::files::Fault::Encrypted)?;
+            .filter(|error| error.fault != seaworthy_base::files::ReadErrorKind::Encrypted)?;
         let mut finding = unread(self.linter, &input.path, error);
         finding.facts.purpose = input.purpose.clone();
         Some(finding)
@@ -263,7 +263,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
                 .or_default()
                 .push(finding);
         }
-        let of_text = |text: &Text<'_>| {
+        let of_text = |text: &SetText<'_>| {
             let findings = by_path.get(&*text.path)?;
             let lines: BTreeSet<u32> = findings
                 .iter()
@@ -397,7 +397,7 @@ fn server(rule: &Rule, violation: &Violation) -> Option<ApiServerAction> {
 }
 
 /// Creates a finding without case, help and topic, which the caller interns.
-pub(super) fn of_rule(
+pub(super) fn bare_finding(
     linter: &Linter<'_>,
     index: usize,
     violation: Violation,

@@ -3,7 +3,7 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 use seaworthy_base::finding::{Finding, Outcome};
 use seaworthy_base::span::{Location, SourceId, Span};
-use seaworthy_model::{ObjectSet, every};
+use seaworthy_model::{ObjectSet, select_all};
 use seaworthy_rules::{credentials_by_form, credentials_by_name, secret_data};
 use seaworthy_yaml::{Document, Kind, Node, base64};
 
@@ -50,7 +50,7 @@ impl Secrets {
         let gaps = result
             .entries
             .iter()
-            .filter(|entry| entry.outcome == Outcome::NotUnderstood);
+            .filter(|entry| entry.outcome == Outcome::NotChecked);
         let shown: FxHashSet<&str> = findings()
             .flat_map(files_of)
             .chain(gaps.map(|gap| &*gap.path))
@@ -122,25 +122,25 @@ fn in_secrets(sets: [&ObjectSet<'_>; 2], inputs: &[Input], map: &SourceMap<'_>) 
     let mut secret_files = FxHashSet::default();
     let objects = sets.iter().flat_map(|set| &set.objects);
     for object in objects.filter(|object| object.is("", "Secret")) {
-        all[object.source.0 as usize].extend(of_secret(object.root));
+        all[object.source.0 as usize].extend(secret_values(object.root));
     }
     for (source, document) in sets.iter().flat_map(|set| &set.documents) {
         let spans = &mut all[source.0 as usize];
         match document.root().filter(|_| document.error().is_none()) {
             // Patches and manifests without `apiVersion` are not objects.
             Some(root) if root.text_or_empty("kind").eq_ignore_ascii_case("Secret") => {
-                spans.extend(of_secret(root))
+                spans.extend(secret_values(root))
             }
             Some(root) => {
-                spans.extend(of_inline_patches(root));
+                spans.extend(inline_patch_values(root));
                 for generator in generators(root) {
                     spans.extend(
                         scalars(generator, &PUBLIC_IN_GENERATOR)
                             .into_iter()
                             .map(after_key),
                     );
-                    let paths =
-                        ["/envs/*", "/env", "/files/*"].map(|pointer| every(generator, pointer));
+                    let paths = ["/envs/*", "/env", "/files/*"]
+                        .map(|pointer| select_all(generator, pointer));
                     secret_files.extend(
                         paths
                             .iter()
@@ -169,7 +169,7 @@ fn in_secrets(sets: [&ObjectSet<'_>; 2], inputs: &[Input], map: &SourceMap<'_>) 
     all
 }
 
-fn of_secret(root: Node<'_>) -> impl Iterator<Item = Span> {
+fn secret_values(root: Node<'_>) -> impl Iterator<Item = Span> {
     let in_metadata = IN_METADATA
         .iter()
         .filter_map(move |pointer| root.at(pointer));
@@ -231,7 +231,7 @@ fn after_key(literal: Node<'_>) -> Span {
 }
 
 /// The data in the patches for Secrets that a kustomization has as strings.
-fn of_inline_patches(root: Node<'_>) -> impl Iterator<Item = Span> {
+fn inline_patch_values(root: Node<'_>) -> impl Iterator<Item = Span> {
     let entries = root.get("patches").or(root.at("/spec/patches"));
     entries
         .into_iter()

@@ -25,12 +25,12 @@ pub(super) struct Secrets {
     /// The bytes that are never shown, by file. They are sorted and apart, except between [`Self::add`] and [`Self::mask`].
     spans: FxHashMap<Arc<str>, Vec<Span>>,
     /// The texts that a message might quote.
-    values: BTreeMap<String, Evidence>,
+    values: BTreeMap<String, MaskReason>,
 }
 
 /// The reason to mask a text where a message has it, weakest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Evidence {
+enum MaskReason {
     /// The name of its field suggests a secret.
     Name,
     /// It is in a Secret, but is a word that can also name something else.
@@ -78,7 +78,7 @@ impl Secrets {
                 &mut entry.reason,
                 quoted.get(&entry.path).map(String::as_str),
             );
-            masker.mask_text(&mut entry.reason, Some(Evidence::Password));
+            masker.mask_text(&mut entry.reason, Some(MaskReason::Password));
         }
         let sets = report
             .changes
@@ -90,7 +90,7 @@ impl Secrets {
                 .chain(&mut field.old)
                 .chain(&mut field.new)
             {
-                masker.mask_text(text, Some(Evidence::Password));
+                masker.mask_text(text, Some(MaskReason::Password));
             }
         }
     }
@@ -113,7 +113,7 @@ impl Secrets {
             .then(|| text.to_owned())
     }
 
-    fn add_value(&mut self, value: String, evidence: Evidence) {
+    fn add_value(&mut self, value: String, evidence: MaskReason) {
         let known = self.values.entry(value).or_insert(evidence);
         *known = evidence.max(*known);
     }
@@ -135,9 +135,9 @@ impl Secrets {
                 (value, rest) = rest.split_at(ends.nth(MAX_QUOTED).unwrap_or(rest.len()));
                 let is_word = |c: char| c.is_ascii_lowercase() || " -_./:".contains(c);
                 let evidence = match is_certain {
-                    false => Evidence::Name,
-                    true if value.chars().skip(1).all(is_word) => Evidence::Word,
-                    true => Evidence::Password,
+                    false => MaskReason::Name,
+                    true if value.chars().skip(1).all(is_word) => MaskReason::Word,
+                    true => MaskReason::Password,
                 };
                 self.add_value(value.to_owned(), evidence);
             }
@@ -156,7 +156,7 @@ impl Secrets {
 struct Masker<'s> {
     secrets: &'s Secrets,
     /// Finds the values, with the evidence for each. Most runs never need it.
-    searcher: OnceCell<(Option<AhoCorasick>, Vec<Evidence>)>,
+    searcher: OnceCell<(Option<AhoCorasick>, Vec<MaskReason>)>,
 }
 
 impl Masker<'_> {
@@ -164,10 +164,10 @@ impl Masker<'_> {
         let is_secret = |place: &ResolvedLocation| self.secrets.touches(&place.path, place.span());
         // A built-in rule quotes only the value that it marks. A custom rule or a build can quote any.
         let least = match (finding.facts.is_custom, &finding.object) {
-            (true, Some(_)) => Some(Evidence::Name),
-            (true, None) => Some(Evidence::Word),
-            (false, None) => Some(Evidence::Password),
-            (false, Some(_)) => marked.and(Some(Evidence::Password)),
+            (true, Some(_)) => Some(MaskReason::Name),
+            (true, None) => Some(MaskReason::Word),
+            (false, None) => Some(MaskReason::Password),
+            (false, Some(_)) => marked.and(Some(MaskReason::Password)),
         };
         let mask = |text: &mut String| {
             mask_quoted(text, marked);
@@ -175,7 +175,7 @@ impl Masker<'_> {
         };
         mask(&mut finding.message);
         if is_secret(&finding.place) {
-            self.mask_text(&mut finding.pointer, Some(Evidence::Password));
+            self.mask_text(&mut finding.pointer, Some(MaskReason::Password));
         }
         if let Some(help) = &mut finding.help
             && (marked.is_some() || !self.find(help, least).is_empty())
@@ -187,7 +187,7 @@ impl Masker<'_> {
         finding.fix.take_if(|fix| {
             let quotes = |text: &str| {
                 !self
-                    .find(text, least.or(Some(Evidence::Password)))
+                    .find(text, least.or(Some(MaskReason::Password)))
                     .is_empty()
             };
             quotes(&fix.title)
@@ -235,14 +235,14 @@ impl Masker<'_> {
         Arc::make_mut(&mut place.excerpt).text = masked.into();
     }
 
-    fn mask_text(&self, text: &mut String, least: Option<Evidence>) {
+    fn mask_text(&self, text: &mut String, least: Option<MaskReason>) {
         for span in self.find(text, least).into_iter().rev() {
             text.replace_range(span.range(), STARS);
         }
     }
 
     /// Finds the credentials in a text, and the values that have at least this evidence.
-    fn find(&self, text: &str, least: Option<Evidence>) -> Vec<Span> {
+    fn find(&self, text: &str, least: Option<MaskReason>) -> Vec<Span> {
         let (mut found, values) = (credentials_by_form(text), &self.secrets.values);
         if let Some(least) = least.filter(|_| !text.is_empty() && !values.is_empty()) {
             let (searcher, evidence) = self.searcher.get_or_init(|| {

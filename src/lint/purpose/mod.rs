@@ -9,11 +9,11 @@ use std::sync::Arc;
 use rustc_hash::{FxHashMap, FxHashSet};
 use seaworthy_base::files::ProjectFiles;
 use seaworthy_base::finding::{Delivery, FilePurpose, Finding, Purpose, Severity};
-use seaworthy_project::render::{Root, Unit, ancestors};
+use seaworthy_project::render::{RenderingNode, Root, ancestors};
 use seaworthy_project::source::{Project, resolved, shown};
 
 use super::Linter;
-use super::rendered::{Part, Rendered};
+use super::rendered::{RenderedProject, SetRendering};
 use super::visibility::matters_in;
 use crate::config::{Policy, PurposeSettings};
 use proof::Vendors;
@@ -39,7 +39,7 @@ const MIN_ERRORS: usize = 2;
 
 impl<'p> Purposes<'p> {
     /// Collects the evidence, and fills in the purpose of each rendering.
-    pub(super) fn new(linter: &'p Linter<'_>, rendered: &mut Rendered<'p>) -> Self {
+    pub(super) fn new(linter: &'p Linter<'_>, rendered: &mut RenderedProject<'p>) -> Self {
         let project = rendered.project;
         let named = if linter.are_paths_typed {
             project.requested()
@@ -68,22 +68,22 @@ impl<'p> Purposes<'p> {
                     .unit
                     .parent
                     .map(|parent| &parts[parent].purpose);
-                parts[index].purpose = purposes.of_rendering(root, &parts[index].unit, parent);
+                parts[index].purpose = purposes.rendering_purpose(root, &parts[index].unit, parent);
             }
         }
         let deployed = rendered
             .parts()
             .filter(|part| part.unit.owner.is_some() && part.purpose.is_production());
-        purposes.deployed = deployed.flat_map(Part::files).cloned().collect();
+        purposes.deployed = deployed.flat_map(SetRendering::files).cloned().collect();
         rendered.note_production();
         purposes
     }
 
     /// The purpose of the file with this path and text. The first match decides.
-    pub(super) fn of_file(&self, path: &str, text: &str) -> FilePurpose {
+    pub(super) fn file_purpose(&self, path: &str, text: &str) -> FilePurpose {
         let file = self.project.absolute(path);
         let settings = self.settings(&file);
-        let configured = settings.of_file(&file).cloned();
+        let configured = settings.purpose_of_file(&file).cloned();
         configured
             .or_else(|| self.vendored(path, text))
             .or_else(|| self.deployed.contains(path).then(FilePurpose::default))
@@ -95,7 +95,7 @@ impl<'p> Purposes<'p> {
     /// Whether the configuration sets the purpose of a file, by the path that reports show.
     pub(super) fn is_configured(&self, file: &str) -> bool {
         self.settings(Path::new(file))
-            .of_file(Path::new(file))
+            .purpose_of_file(Path::new(file))
             .is_some()
     }
 
@@ -150,7 +150,12 @@ impl<'p> Purposes<'p> {
     }
 
     /// What Flux or Argo CD deploys is for production, unless the deploying object is a sample, test data or unused.
-    fn of_rendering(&self, root: &Root, unit: &Unit, parent: Option<&FilePurpose>) -> FilePurpose {
+    fn rendering_purpose(
+        &self,
+        root: &Root,
+        unit: &RenderingNode,
+        parent: Option<&FilePurpose>,
+    ) -> FilePurpose {
         let file = unit
             .owner
             .as_ref()
@@ -158,7 +163,7 @@ impl<'p> Purposes<'p> {
         let absolute = self.project.absolute(file);
         let settings = self.settings(&absolute);
         let own = settings
-            .of_file(&absolute)
+            .purpose_of_file(&absolute)
             .or(parent)
             .or_else(|| self.proven.get(file))
             .cloned();
@@ -179,7 +184,7 @@ impl<'p> Purposes<'p> {
     /// If several directories have a listed name, the purpose that hides the most applies.
     fn by_directory(&self, path: &str, settings: &PurposeSettings) -> Option<FilePurpose> {
         let directories = ancestors(path).skip(1).filter_map(|directory| {
-            let purpose = settings.of_name(directory.rsplit('/').next()?)?;
+            let purpose = settings.purpose_of_name(directory.rsplit('/').next()?)?;
             (!self.is_named(directory, path) && !self.is_in_chart_templates(directory))
                 .then_some((purpose, directory))
         });

@@ -12,7 +12,7 @@ use seaworthy_project::render::ancestors;
 use seaworthy_project::source::{Attributes, Project, SourceKind};
 use seaworthy_yaml::{Node, Tree};
 
-use crate::lint::rendered::{Part, Rendered};
+use crate::lint::rendered::{RenderedProject, SetRendering};
 
 /// Finds the proof that others write a file.
 pub(super) struct Vendors<'p> {
@@ -115,7 +115,9 @@ fn is_bundle(text: &str) -> bool {
 }
 
 /// The files that KUTTL and Chainsaw compare with the cluster. They have partial objects, which are never applied.
-pub(super) fn assertions(rendered: &Rendered<'_>) -> impl Iterator<Item = (Arc<str>, FilePurpose)> {
+pub(super) fn assertions(
+    rendered: &RenderedProject<'_>,
+) -> impl Iterator<Item = (Arc<str>, FilePurpose)> {
     let project = rendered.project;
     let proof = |test: &str| {
         FilePurpose::new(
@@ -182,7 +184,7 @@ const MAX_ITEMS: usize = 1024;
 ///
 /// A kustomization must be in the same directory or one level up. If it is in a directory next to that of the file, the file can
 /// also be an alternative, so its objects must lack most fields of their originals.
-pub(super) fn unused_patches(rendered: &Rendered<'_>) -> Vec<(Arc<str>, FilePurpose)> {
+pub(super) fn unused_patches(rendered: &RenderedProject<'_>) -> Vec<(Arc<str>, FilePurpose)> {
     let project = rendered.project;
     let kustomizations = rendered
         .files()
@@ -199,7 +201,7 @@ pub(super) fn unused_patches(rendered: &Rendered<'_>) -> Vec<(Arc<str>, FilePurp
         .iter()
         .flat_map(|(root, _)| &root.listed)
         .collect();
-    listed.extend(rendered.parts().flat_map(Part::files));
+    listed.extend(rendered.parts().flat_map(SetRendering::files));
     let manifests = rendered
         .files()
         .filter(|(_, file)| file.kind == SourceKind::Manifest && !kustomizations.is_empty());

@@ -4,7 +4,7 @@ use rustc_hash::FxHashSet;
 use seaworthy_base::span::Location;
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::Anchor;
-use seaworthy_model::{Object, every};
+use seaworthy_model::{Object, select_all};
 use seaworthy_rules::platform::{
     BackupState, backs_up_etcd, endpoints, is_destination, makes_backups, {self},
 };
@@ -82,7 +82,7 @@ pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
         notes.add(question, text, workload.index, name);
     }
     snapshots(notes);
-    of_installers(notes);
+    note_installers(notes);
     for endpoint in endpoints {
         let namespace = set.objects[endpoint.object].namespace.clone();
         let text = notes.hosts.described(&endpoint.host, namespace.as_deref());
@@ -92,12 +92,12 @@ pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
 
 /// Records installers that back up etcd by default: <https://kops.sigs.k8s.io/operations/etcd_backup_restore_encryption/>,
 /// <https://docs.rke2.io/datastore/backup_restore>.
-fn of_installers(notes: &mut SurveyBuilder<'_, '_, '_>) {
+fn note_installers(notes: &mut SurveyBuilder<'_, '_, '_>) {
     for (index, object) in notes.set.indexed() {
         let root = object.root;
         let (who, node) = match (object.group(), &*object.kind) {
             ("kops.k8s.io", "Cluster") => {
-                let stores = every(root, "/spec/etcdClusters/*/backups/backupStore");
+                let stores = select_all(root, "/spec/etcdClusters/*/backups/backupStore");
                 let store = stores
                     .first()
                     .copied()
@@ -157,7 +157,7 @@ fn bucket<'t>(notes: &mut SurveyBuilder<'_, '_, 't>, index: usize, object: &Obje
     let node = row.and_then(|(.., pointer)| object.root.at(pointer));
     let known = node.filter(|node| {
         let text = node.text();
-        !text.is_empty() && !placeholder::is_unknown(&text)
+        !text.is_empty() && !placeholder::is_placeholder(&text)
     });
     if let Some(node) = known {
         let shown = without_secrets(&node.text());

@@ -1,7 +1,7 @@
 //! Finds CI, Git servers and GitOps controllers.
 
 use seaworthy_base::value::placeholder;
-use seaworthy_model::{WorkloadRole, every};
+use seaworthy_model::{WorkloadRole, select_all};
 
 use super::SurveyBuilder;
 use crate::survey::area::Question;
@@ -54,9 +54,9 @@ pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
             .iter()
             .filter(|(group, kind, _)| object.is(group, kind))
         {
-            for node in every(object.root, pointer) {
+            for node in select_all(object.root, pointer) {
                 let url = node.text();
-                if !url.is_empty() && !placeholder::is_unknown(&url) {
+                if !url.is_empty() && !placeholder::is_placeholder(&url) {
                     let text = notes.hosts.described(&url, object.namespace.as_deref());
                     let text = format!("{text} ({})", object.kind);
                     notes.add(Question::ManifestSource, text, index, node);

@@ -3,14 +3,14 @@
 use seaworthy_base::span::Location;
 use seaworthy_engine::Anchor;
 use seaworthy_model::{Inventory, Object, has_kubespray_variables, is_node_configuration};
-use seaworthy_rules::platform::{Unit, configured_versions, control_planes};
+use seaworthy_rules::platform::{MemberRole, configured_versions, control_planes};
 use seaworthy_yaml::Node;
 
 use super::{SurveyBuilder, full_name};
 use crate::survey::area::Question;
 
 /// An object from which a tool builds a cluster.
-struct Definition {
+struct InstallerObject {
     group: &'static str,
     kind: &'static str,
     tool: &'static str,
@@ -25,8 +25,8 @@ const fn own(
     kind: &'static str,
     tool: &'static str,
     version: &'static str,
-) -> Definition {
-    Definition {
+) -> InstallerObject {
+    InstallerObject {
         group,
         kind,
         tool,
@@ -41,8 +41,8 @@ const fn managed(
     tool: &'static str,
     version: &'static str,
     operator: &'static str,
-) -> Definition {
-    Definition {
+) -> InstallerObject {
+    InstallerObject {
         group,
         kind,
         tool,
@@ -60,7 +60,7 @@ const CAPI_INFRASTRUCTURE: &str = "infrastructure.cluster.x-k8s.io";
 /// <https://anywhere.eks.amazonaws.com/docs/getting-started/>, <https://docs.k0sproject.io/stable/k0sctl-install/>,
 /// <https://eksctl.io/usage/schema/>, <https://cloud.google.com/config-connector/docs/reference/resource-docs/container/containercluster>,
 /// <https://cluster-api-aws.sigs.k8s.io/crd/>, <https://capz.sigs.k8s.io/managed/managedcluster>.
-const DEFINITIONS: &[Definition] = &[
+const DEFINITIONS: &[InstallerObject] = &[
     own("kops.k8s.io", "Cluster", "kops", "/spec/kubernetesVersion"),
     own(
         "cluster.x-k8s.io",
@@ -139,7 +139,7 @@ const DEFINITIONS: &[Definition] = &[
 
 pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
     for (index, object) in notes.set.indexed() {
-        of_object(notes, index, object);
+        note_object(notes, index, object);
     }
     for (source, root) in notes.set.plain_documents() {
         let Some(tool) = tool_of(root) else { continue };
@@ -181,7 +181,7 @@ fn versions(notes: &mut SurveyBuilder<'_, '_, '_>) {
     }
 }
 
-fn of_object<'t>(notes: &mut SurveyBuilder<'_, '_, 't>, index: usize, object: &Object<'t>) {
+fn note_object<'t>(notes: &mut SurveyBuilder<'_, '_, 't>, index: usize, object: &Object<'t>) {
     let mut rows = DEFINITIONS.iter();
     let Some(row) = rows.find(|row| object.is(row.group, row.kind)) else {
         return;
@@ -237,10 +237,10 @@ fn members(notes: &mut SurveyBuilder<'_, '_, '_>) {
     for members in control_planes(notes.set) {
         let count = members.count;
         let text = match members.unit {
-            Unit::ControlPlane | Unit::ApiServer if count == 1 => "1 node".to_owned(),
-            Unit::ControlPlane | Unit::ApiServer => format!("{count} nodes"),
-            Unit::Etcd if count == 1 => "1 etcd member".to_owned(),
-            Unit::Etcd => format!("{count} etcd members"),
+            MemberRole::ControlPlane | MemberRole::ApiServer if count == 1 => "1 node".to_owned(),
+            MemberRole::ControlPlane | MemberRole::ApiServer => format!("{count} nodes"),
+            MemberRole::Etcd if count == 1 => "1 etcd member".to_owned(),
+            MemberRole::Etcd => format!("{count} etcd members"),
         };
         let spot = notes.source_line_at(Location {
             source: members.spot.source,

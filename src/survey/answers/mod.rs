@@ -18,7 +18,7 @@ use seaworthy_model::{Object, ObjectSet, WorkloadRole, chart_name, chart_of};
 use seaworthy_yaml::Node;
 
 use super::area::{Area, Question};
-use super::set_survey::{Answer, Gap, SetSurvey, SourceLine};
+use super::set_survey::{Answer, SetSurvey, SourceLine, Unchecked};
 use hosts::Hosts;
 
 /// Surveys a set. `name` describes the set, and `place` resolves its locations.
@@ -82,7 +82,7 @@ impl<'t> SurveyBuilder<'_, '_, 't> {
         for &(index, role) in self.graph.roles() {
             if roles.contains(&role) {
                 let object = &self.set.objects[index];
-                let text = format!("{}: {}", role.words(), called(object));
+                let text = format!("{}: {}", role.describe(), called(object));
                 let name = self.graph.name_of(index).node;
                 self.add(question, text, index, name);
             }
@@ -133,7 +133,7 @@ fn unrendered(notes: &mut SurveyBuilder<'_, '_, '_>) {
         let Some(chart) = chart_of(object) else {
             continue;
         };
-        let gap = Gap {
+        let gap = Unchecked {
             area: notes.role_of(index).map_or(Area::Workloads, area_of),
             text: format!(
                 "chart `{}` of {} `{}` was not rendered; only its values were read",

@@ -40,7 +40,7 @@ pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
 
 /// Returns the registry host and port of an image, if known.
 pub(super) fn host_of_image(image: &str) -> Option<String> {
-    if seaworthy_base::value::placeholder::is_unknown(image) {
+    if seaworthy_base::value::placeholder::is_placeholder(image) {
         return None;
     }
     let image = ImageReference::parse(image)?;

@@ -4,8 +4,8 @@ use std::borrow::Cow;
 
 use seaworthy_base::value::placeholder;
 use seaworthy_model::graph::is_default_class;
-use seaworthy_model::{ObjectSet, Release, WorkloadRole, chart_of, every};
-use seaworthy_rules::platform::{Resource, resources};
+use seaworthy_model::{ChartRelease, ObjectSet, WorkloadRole, chart_of, select_all};
+use seaworthy_rules::platform::{RookResource, resources};
 use seaworthy_yaml::Node;
 
 use super::{SurveyBuilder, called};
@@ -65,11 +65,11 @@ const CLASSES: &[&str] = &[
 fn classes_of_values<'t>(set: &ObjectSet<'t>) -> Vec<(usize, Node<'t>)> {
     let objects = set.indexed();
     let releases =
-        objects.filter_map(|(index, object)| Some((index, Release::of(object)?.values?)));
+        objects.filter_map(|(index, object)| Some((index, ChartRelease::of(object)?.values?)));
     let classes = releases.flat_map(|(index, values)| {
         let classes = CLASSES
             .iter()
-            .flat_map(move |pointer| every(values, pointer));
+            .flat_map(move |pointer| select_all(values, pointer));
         classes.map(move |class| (index, class))
     });
     let is_off = |class: Node<'_>| {
@@ -160,8 +160,8 @@ fn is_here(notes: &SurveyBuilder<'_, '_, '_>, class: &str) -> bool {
     }
 }
 
-fn ceph<'t>(notes: &mut SurveyBuilder<'_, '_, 't>, index: usize, resource: &Resource<'t>) {
-    let Resource {
+fn ceph<'t>(notes: &mut SurveyBuilder<'_, '_, 't>, index: usize, resource: &RookResource<'t>) {
+    let RookResource {
         kind, name, spec, ..
     } = resource;
     let at = |pointer: &str| spec.text_at(pointer);

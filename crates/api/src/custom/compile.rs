@@ -1,9 +1,9 @@
 //! Finds the CEL rules of a CRD that the API server cannot compile.
 
-use seaworthy_cel::{CompileError, Expression, Scope, Type};
+use seaworthy_cel::{CelType, CompileError, Expression, TypeScope};
 use seaworthy_yaml::Node;
 
-use super::lower::{Additional, ListType, Schema, ruled};
+use super::lower::{Additional, ListType, ValueSchema, ruled};
 use super::shapes;
 use crate::plain::ComplexSchema;
 
@@ -29,7 +29,7 @@ pub(crate) fn uncompiled<'t>(
         for rule in rules.items() {
             let is_optional = rule.bool_at("optionalOldSelf") == Some(true);
             let variables = super::rules::variables(&of, is_optional);
-            let scope = Scope {
+            let scope = TypeScope {
                 shapes: &shapes,
                 variables: &variables,
                 // The API server allows only the features of the previous version, so that it can be rolled back.
@@ -43,12 +43,12 @@ pub(crate) fn uncompiled<'t>(
 }
 
 /// Returns the first error of a rule.
-fn fault<'t>(rule: Node<'t>, scope: Scope<'_>, is_apart: bool) -> Option<(Node<'t>, String)> {
+fn fault<'t>(rule: Node<'t>, scope: TypeScope<'_>, is_apart: bool) -> Option<(Node<'t>, String)> {
     let written = rule
         .get("rule")
         .filter(|text| !text.text().trim().is_empty())?;
     let expression = match compiled(written, scope) {
-        Ok((expression, Type::Bool)) => expression,
+        Ok((expression, CelType::Bool)) => expression,
         Ok(_) => return Some((written, "cel expression must evaluate to a bool".into())),
         Err(CompileError::Refused(words)) => {
             return Some((written, format!("compilation failed: {words}")));
@@ -72,7 +72,7 @@ fn fault<'t>(rule: Node<'t>, scope: Scope<'_>, is_apart: bool) -> Option<(Node<'
         .get("messageExpression")
         .filter(|text| !text.text().trim().is_empty())?;
     match compiled(message, scope) {
-        Ok((_, Type::String)) | Err(CompileError::Unsupported) => None,
+        Ok((_, CelType::String)) | Err(CompileError::Unsupported) => None,
         Ok(_) => Some((
             message,
             "messageExpression must evaluate to a string".into(),
@@ -84,7 +84,10 @@ fn fault<'t>(rule: Node<'t>, scope: Scope<'_>, is_apart: bool) -> Option<(Node<'
     }
 }
 
-fn compiled(written: Node<'_>, scope: Scope<'_>) -> Result<(Expression, Type), CompileError> {
+fn compiled(
+    written: Node<'_>,
+    scope: TypeScope<'_>,
+) -> Result<(Expression, CelType), CompileError> {
     let text = written.as_str().ok_or(CompileError::Unsupported)?;
     let expression = Expression::parse(&text)?;
     let of = expression.type_in(scope)?;
@@ -92,7 +95,7 @@ fn compiled(written: Node<'_>, scope: Scope<'_>) -> Result<(Expression, Type), C
 }
 
 /// Returns for each schema whether it is inside a list without keys, where values cannot be matched with the old object.
-fn apart(schemas: &[Schema]) -> Vec<bool> {
+fn apart(schemas: &[ValueSchema]) -> Vec<bool> {
     let mut apart = vec![false; schemas.len()];
     for (id, schema) in schemas.iter().enumerate() {
         let is_apart = apart.get(id) == Some(&true);

@@ -8,7 +8,7 @@ use crate::time::{is_date, is_time};
 
 /// A `format` of a schema. The API server ignores those it does not know.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Format {
+pub(super) enum StringFormat {
     /// Applies to integers.
     Int32,
     Byte,
@@ -21,7 +21,7 @@ pub(super) enum Format {
     Uuid,
 }
 
-impl Format {
+impl StringFormat {
     pub(super) fn of(name: &str) -> Option<Self> {
         Some(match name {
             "int32" => Self::Int32,

@@ -6,9 +6,9 @@ use seaworthy_base::value::pattern::{
 };
 use seaworthy_yaml::{Kind, Node, Scalar, Syntax, Tree};
 
-use super::format::Format;
+use super::format::StringFormat;
 use super::operators::Operator;
-use super::rules::{Rule, Rules};
+use super::rules::{CelRule, CelRules};
 use crate::plain::ComplexSchema;
 
 /// Larger schemas are skipped, because aliases can expand a short text without bound.
@@ -19,31 +19,31 @@ const MAX_DEFAULT_NODES: usize = 10_000;
 const MAX_DEFAULT_DEPTH: u8 = 32;
 
 /// The index of a schema in its table.
-pub(super) type Id = usize;
+pub(super) type SchemaId = usize;
 
 /// The schema of one kind.
 #[derive(Debug)]
 pub(super) struct Schemas {
-    all: Table,
-    pub(super) root: Id,
+    all: SchemaTable,
+    pub(super) root: SchemaId,
     /// Whether `status` is a subresource.
     pub(super) has_status: bool,
     /// Whether the CRD is large enough to pay for compiling its patterns.
     pub(super) is_affordable: bool,
     /// `None` if there are no CEL rules.
-    pub(super) rules: Option<Rules>,
+    pub(super) rules: Option<CelRules>,
 }
 
 #[derive(Debug)]
-enum Table {
-    Crd(Vec<Schema>),
+enum SchemaTable {
+    Crd(Vec<ValueSchema>),
     BuiltIn(&'static Operator),
 }
 
 /// The schema of one value.
 #[derive(Debug, Default)]
-pub(super) struct Schema {
-    pub(super) of: Option<JsonType>,
+pub(super) struct ValueSchema {
+    pub(super) of: Option<SchemaType>,
     pub(super) is_nullable: bool,
     /// `x-kubernetes-preserve-unknown-fields`.
     pub(super) preserves: bool,
@@ -52,19 +52,19 @@ pub(super) struct Schema {
     /// The default, which is applied before validation.
     pub(super) default: Option<serde_json::Value>,
     /// Sorted by name.
-    pub(super) properties: Vec<(Box<str>, Id)>,
+    pub(super) properties: Vec<(Box<str>, SchemaId)>,
     pub(super) additional: Additional,
-    pub(super) items: Option<Id>,
+    pub(super) items: Option<SchemaId>,
     pub(super) list: ListType,
     pub(super) checks: Checks,
-    pub(super) rules: Vec<Rule>,
+    pub(super) rules: Vec<CelRule>,
     /// `x-refers-to` of a built-in table: `GROUP/KIND`.
     pub(super) refers_to: Option<Box<str>>,
 }
 
 /// The JSON types, and Kubernetes' int-or-string.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum JsonType {
+pub(super) enum SchemaType {
     Object,
     Array,
     String,
@@ -80,7 +80,7 @@ pub(super) enum Additional {
     #[default]
     Unknown,
     Anything,
-    Each(Id),
+    Each(SchemaId),
 }
 
 /// `x-kubernetes-list-type`.
@@ -98,23 +98,23 @@ pub(super) struct Checks {
     pub(super) required: Vec<Box<str>>,
     pub(super) words: Vec<EnumValue>,
     pub(super) pattern: Option<Pattern>,
-    pub(super) format: Option<Format>,
-    pub(super) least: Option<Bound>,
-    pub(super) most: Option<Bound>,
+    pub(super) format: Option<StringFormat>,
+    pub(super) least: Option<NumberLimit>,
+    pub(super) most: Option<NumberLimit>,
     pub(super) multiple_of: Option<f64>,
     /// Minimum and maximum number of characters, items and fields.
     pub(super) letters: (Option<usize>, Option<usize>),
     pub(super) items: (Option<usize>, Option<usize>),
     pub(super) fields: (Option<usize>, Option<usize>),
-    pub(super) all_of: Vec<Id>,
-    pub(super) any_of: Vec<Id>,
-    pub(super) one_of: Vec<Id>,
-    pub(super) not: Option<Id>,
+    pub(super) all_of: Vec<SchemaId>,
+    pub(super) any_of: Vec<SchemaId>,
+    pub(super) one_of: Vec<SchemaId>,
+    pub(super) not: Option<SchemaId>,
 }
 
 /// A limit of a number.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Bound {
+pub(super) struct NumberLimit {
     pub(super) value: f64,
     /// Whether the limit itself is refused.
     pub(super) is_exclusive: bool,
@@ -141,16 +141,16 @@ impl Schemas {
             .filter_map(|schema| schema.checks.pattern.as_ref());
         Some(Self {
             is_affordable: pattern::are_affordable(patterns.map(Pattern::text), root.span().len()),
-            rules: Rules::of(&all),
-            all: Table::Crd(all),
+            rules: CelRules::of(&all),
+            all: SchemaTable::Crd(all),
             root: 0,
             has_status,
         })
     }
 
-    pub(super) fn built_in(operator: &'static Operator, root: Id, has_status: bool) -> Self {
+    pub(super) fn built_in(operator: &'static Operator, root: SchemaId, has_status: bool) -> Self {
         Self {
-            all: Table::BuiltIn(operator),
+            all: SchemaTable::BuiltIn(operator),
             root,
             has_status,
             is_affordable: true,
@@ -158,16 +158,16 @@ impl Schemas {
         }
     }
 
-    pub(super) fn get(&self, id: Id) -> Option<&Schema> {
+    pub(super) fn get(&self, id: SchemaId) -> Option<&ValueSchema> {
         match &self.all {
-            Table::Crd(all) => all.get(id),
-            Table::BuiltIn(operator) => operator.schema(id),
+            SchemaTable::Crd(all) => all.get(id),
+            SchemaTable::BuiltIn(operator) => operator.schema(id),
         }
     }
 }
 
 /// Returns every schema with its source node, or `None` if there are too many. Children have a higher index than their parent.
-fn table(root: Node<'_>) -> Option<Vec<(Schema, Node<'_>)>> {
+fn table(root: Node<'_>) -> Option<Vec<(ValueSchema, Node<'_>)>> {
     Lowering::of(root, Vec::new(), true)
 }
 
@@ -176,7 +176,7 @@ fn table(root: Node<'_>) -> Option<Vec<(Schema, Node<'_>)>> {
 pub(super) fn ruled<'t>(
     root: Node<'t>,
     others: &[ComplexSchema<'t>],
-) -> Option<Vec<(Schema, Node<'t>)>> {
+) -> Option<Vec<(ValueSchema, Node<'t>)>> {
     let rules = others.iter().filter_map(|other| other.schema.get(RULES));
     let mut places: Vec<_> = rules.map(|rules| rules.span().start as usize).collect();
     places.sort_unstable();
@@ -187,7 +187,7 @@ pub(super) fn ruled<'t>(
 /// The field of a schema that holds its rules.
 const RULES: &str = "x-kubernetes-validations";
 
-impl Schema {
+impl ValueSchema {
     /// Parses a row of a built-in table.
     pub(super) fn from_row(text: &str) -> Option<Self> {
         let mut tree = Tree::default();
@@ -200,7 +200,7 @@ impl Schema {
         Some(lowering.schema(root))
     }
 
-    pub(super) fn property(&self, name: &str) -> Option<Id> {
+    pub(super) fn property(&self, name: &str) -> Option<SchemaId> {
         let at = self
             .properties
             .binary_search_by(|(key, _)| (**key).cmp(name))
@@ -213,9 +213,9 @@ impl Schema {
 struct Lowering<'t> {
     /// Whether nested schemas are given as row numbers of a built-in table.
     is_row: bool,
-    schemas: Vec<(Schema, Node<'t>)>,
+    schemas: Vec<(ValueSchema, Node<'t>)>,
     /// The schemas left to read, each with its `wants_all`.
-    pending: Vec<(Id, bool)>,
+    pending: Vec<(SchemaId, bool)>,
     /// The byte offsets of the CEL rules.
     rules: Vec<usize>,
     /// Whether to lower all descendants of the current schema, not only those that lead to rules.
@@ -225,10 +225,14 @@ struct Lowering<'t> {
 }
 
 impl<'t> Lowering<'t> {
-    fn of(root: Node<'t>, rules: Vec<usize>, wants_all: bool) -> Option<Vec<(Schema, Node<'t>)>> {
+    fn of(
+        root: Node<'t>,
+        rules: Vec<usize>,
+        wants_all: bool,
+    ) -> Option<Vec<(ValueSchema, Node<'t>)>> {
         let mut lowering = Self {
             is_row: false,
-            schemas: vec![(Schema::default(), root)],
+            schemas: vec![(ValueSchema::default(), root)],
             pending: vec![(0, wants_all)],
             mentioned: (!wants_all).then(FxHashSet::default),
             rules,
@@ -268,8 +272,8 @@ impl<'t> Lowering<'t> {
     }
 
     /// Iterates over the keywords that are set, because most schemas have only two.
-    fn schema(&mut self, node: Node<'t>) -> Schema {
-        let mut schema = Schema::default();
+    fn schema(&mut self, node: Node<'t>) -> ValueSchema {
+        let mut schema = ValueSchema::default();
         for value in node.entries() {
             let word = value.key_text().unwrap_or_default();
             self.word(&mut schema, node, &word, value);
@@ -277,7 +281,7 @@ impl<'t> Lowering<'t> {
         schema
     }
 
-    fn word(&mut self, schema: &mut Schema, node: Node<'t>, word: &str, value: Node<'t>) {
+    fn word(&mut self, schema: &mut ValueSchema, node: Node<'t>, word: &str, value: Node<'t>) {
         let is_on = || value.as_bool() == Some(true);
         match word {
             "type" | "x-kubernetes-int-or-string" => schema.of = json_type(node),
@@ -303,7 +307,7 @@ impl<'t> Lowering<'t> {
             "items" => schema.items = self.id_of(value),
             "x-kubernetes-list-type" => schema.list = list_type(node),
             "x-refers-to" => schema.refers_to = value.as_str().map(Into::into),
-            RULES => schema.rules = value.items().filter_map(Rule::lowered).collect(),
+            RULES => schema.rules = value.items().filter_map(CelRule::lowered).collect(),
             _ => self.check(&mut schema.checks, node, word, value),
         }
     }
@@ -311,7 +315,7 @@ impl<'t> Lowering<'t> {
     fn check(&mut self, checks: &mut Checks, node: Node<'t>, word: &str, value: Node<'t>) {
         let count = || value.as_i64()?.try_into().ok();
         let bound = |exclusive| {
-            Some(Bound {
+            Some(NumberLimit {
                 value: value.as_f64()?,
                 is_exclusive: node.get(exclusive).and_then(Node::as_bool) == Some(true),
             })
@@ -329,7 +333,7 @@ impl<'t> Lowering<'t> {
             "enum" => checks.words = value.items().map(self::word).collect(),
             // A pattern that only Go can compile is not checked.
             "pattern" => checks.pattern = value.as_str().map(|text| Pattern::new(&text)),
-            "format" => checks.format = value.as_str().and_then(|text| Format::of(&text)),
+            "format" => checks.format = value.as_str().and_then(|text| StringFormat::of(&text)),
             "minimum" => checks.least = bound("exclusiveMinimum"),
             "maximum" => checks.most = bound("exclusiveMaximum"),
             "multipleOf" => checks.multiple_of = value.as_f64().filter(|of| *of > 0.0),
@@ -344,7 +348,7 @@ impl<'t> Lowering<'t> {
     }
 
     /// Queues a nested schema and returns its index; `None` if it is not needed.
-    fn id_of(&mut self, node: Node<'t>) -> Option<Id> {
+    fn id_of(&mut self, node: Node<'t>) -> Option<SchemaId> {
         if self.is_row {
             return node.as_i64()?.try_into().ok();
         }
@@ -353,7 +357,7 @@ impl<'t> Lowering<'t> {
         }
         let id = self.schemas.len();
         if id <= MAX_NODES {
-            self.schemas.push((Schema::default(), node));
+            self.schemas.push((ValueSchema::default(), node));
             self.pending.push((id, self.wants_all));
         }
         Some(id)
@@ -368,18 +372,18 @@ impl<'t> Lowering<'t> {
     }
 }
 
-fn json_type(node: Node<'_>) -> Option<JsonType> {
+fn json_type(node: Node<'_>) -> Option<SchemaType> {
     let is_either = node.bool_at("x-kubernetes-int-or-string");
     if is_either == Some(true) {
-        return Some(JsonType::IntOrString);
+        return Some(SchemaType::IntOrString);
     }
     Some(match &*node.get("type")?.as_str()? {
-        "object" => JsonType::Object,
-        "array" => JsonType::Array,
-        "string" => JsonType::String,
-        "integer" => JsonType::Integer,
-        "number" => JsonType::Number,
-        "boolean" => JsonType::Boolean,
+        "object" => SchemaType::Object,
+        "array" => SchemaType::Array,
+        "string" => SchemaType::String,
+        "integer" => SchemaType::Integer,
+        "number" => SchemaType::Number,
+        "boolean" => SchemaType::Boolean,
         _ => return None,
     })
 }

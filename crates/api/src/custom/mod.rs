@@ -19,7 +19,7 @@ use seaworthy_base::value::{Version, contains, near};
 use seaworthy_yaml::{Document, Kind, Node, Tree};
 
 use super::update::Refusal;
-use super::{Fault, Problem};
+use super::{Fault, FaultKind};
 pub(super) use compile::uncompiled;
 use lower::Schemas;
 pub use operators::{Operator, OperatorKind, ReferenceField};
@@ -54,7 +54,7 @@ struct CustomKind {
     /// Its document in that text.
     span: Span,
     /// Its group, kind and version.
-    name: Name,
+    name: KindName,
     /// The `deprecationWarning`, if the version is deprecated.
     deprecation: Option<Box<str>>,
     /// `None` if the schema is missing or too large.
@@ -62,7 +62,7 @@ struct CustomKind {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Name {
+struct KindName {
     group: String,
     kind: String,
     version: String,
@@ -192,7 +192,7 @@ impl CustomKinds {
     }
 
     fn add_kind(&mut self, kind: Arc<CustomKind>) {
-        let Name {
+        let KindName {
             group,
             version,
             kind: name,
@@ -231,7 +231,7 @@ impl CustomKinds {
         let group = group_of(api_version);
         // The name of a webhook ends in the group that it is for: `webhook.pipeline.tekton.dev`.
         if self.completed.iter().any(|of| of.ends_with(group)) {
-            faults.retain(|fault| !matches!(fault.problem, Problem::Missing(_)));
+            faults.retain(|fault| !matches!(fault.problem, FaultKind::Missing(_)));
         }
         faults
     }
@@ -319,7 +319,7 @@ fn deprecation(version: Node<'_>) -> Option<Box<str>> {
 }
 
 /// Returns the served versions of the document's CRDs.
-fn versions(document: Document<'_>) -> Vec<(Name, Node<'_>)> {
+fn versions(document: Document<'_>) -> Vec<(KindName, Node<'_>)> {
     let root = document.root().filter(|_| document.error().is_none());
     let mut found = Vec::new();
     for object in root.into_iter().flat_map(objects) {
@@ -339,7 +339,7 @@ fn versions(document: Document<'_>) -> Vec<(Name, Node<'_>)> {
             else {
                 continue;
             };
-            let name = Name {
+            let name = KindName {
                 group: group.to_string(),
                 kind: kind.to_string(),
                 version: name.into_owned(),

@@ -8,7 +8,7 @@ use std::sync::OnceLock;
 use seaworthy_base::value::near;
 use seaworthy_yaml::Node;
 
-use super::lower::{Additional, Id, Schema, Schemas};
+use super::lower::{Additional, SchemaId, Schemas, ValueSchema};
 use super::{group_of, is_misspelled_kind, stability, validate};
 use crate::{Fault, Scope};
 
@@ -19,7 +19,7 @@ pub struct Operator {
     pub name: &'static str,
     text: &'static str,
     kinds: OnceLock<Vec<OperatorKind>>,
-    rows: OnceLock<Vec<Row>>,
+    rows: OnceLock<Vec<SchemaRow>>,
 }
 
 /// One served version of an operator's kind.
@@ -34,7 +34,7 @@ pub struct OperatorKind {
     /// Whether the kind is namespaced or cluster-scoped.
     pub scope: Scope,
     has_status: bool,
-    root: Id,
+    root: SchemaId,
 }
 
 /// A field of a custom resource that refers to another object.
@@ -49,7 +49,7 @@ pub struct ReferenceField<'t> {
 }
 
 /// The text of a row, and its schema once it is parsed.
-type Row = (&'static str, OnceLock<Option<Box<Schema>>>);
+type SchemaRow = (&'static str, OnceLock<Option<Box<ValueSchema>>>);
 
 /// Upper limit for the values searched for references in one object, because aliases can multiply them.
 const MAX_VALUES: usize = 10_000;
@@ -72,13 +72,13 @@ impl Operator {
         })
     }
 
-    pub(super) fn schema(&self, id: Id) -> Option<&Schema> {
+    pub(super) fn schema(&self, id: SchemaId) -> Option<&ValueSchema> {
         let rows = self.rows.get_or_init(|| {
             let rows = self.text.lines().skip_while(|line| !line.starts_with('{'));
             rows.map(|row| (row, OnceLock::new())).collect()
         });
         let (text, schema) = rows.get(id)?;
-        let parse = || Schema::from_row(text).map(Box::new);
+        let parse = || ValueSchema::from_row(text).map(Box::new);
         schema.get_or_init(parse).as_deref()
     }
 

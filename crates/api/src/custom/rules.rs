@@ -4,12 +4,12 @@ use std::sync::OnceLock;
 
 use rustc_hash::FxHashSet;
 use seaworthy_base::budget::Budget;
-use seaworthy_cel::{Bindings, Expression, Scope, ShapeId, Shapes, Truth, Type};
+use seaworthy_cel::{Bindings, CelType, Expression, ShapeId, Shapes, Truth, TypeScope};
 use seaworthy_yaml::{Kind, Node};
 
-use super::lower::{Additional, Id, Schema, Schemas};
+use super::lower::{Additional, SchemaId, Schemas, ValueSchema};
 use super::shapes;
-use crate::walk::{Fault, Problem};
+use crate::walk::{Fault, FaultKind};
 
 /// The step budget per object, plus a budget per node.
 const STEPS: usize = 20_000;
@@ -20,34 +20,34 @@ const SHOWN: usize = 200;
 
 /// The source of a CEL rule.
 #[derive(Debug, Default)]
-pub(super) struct Rule {
+pub(super) struct CelRule {
     pub(super) rule: Box<str>,
     pub(super) message: Option<Box<str>>,
     pub(super) message_expression: Option<Box<str>>,
     pub(super) field_path: Option<Box<str>>,
     /// `optionalOldSelf`: the rule also applies to new objects, although it uses `oldSelf`.
     pub(super) has_optional_old_self: bool,
-    program: OnceLock<Option<Program>>,
+    program: OnceLock<Option<CompiledCelRule>>,
 }
 
 /// A compiled rule.
 #[derive(Debug)]
-pub(super) struct Program {
+pub(super) struct CompiledCelRule {
     pub(super) rule: Expression,
     message: Option<Expression>,
 }
 
 /// The data for evaluating the rules of a kind.
 #[derive(Debug)]
-pub(super) struct Rules {
+pub(super) struct CelRules {
     pub(super) shapes: Shapes,
     /// Whether each schema or one of its descendants has a rule.
     is_ruled: Vec<bool>,
 }
 
-impl Rules {
+impl CelRules {
     /// Returns `None` if there are no rules.
-    pub(super) fn of(schemas: &[Schema]) -> Option<Self> {
+    pub(super) fn of(schemas: &[ValueSchema]) -> Option<Self> {
         // Children have a higher index than their parent.
         let mut is_ruled = vec![false; schemas.len()];
         for (id, schema) in schemas.iter().enumerate().rev() {
@@ -63,12 +63,12 @@ impl Rules {
         })
     }
 
-    pub(super) fn has_rules(&self, id: Id) -> bool {
+    pub(super) fn has_rules(&self, id: SchemaId) -> bool {
         self.is_ruled.get(id) == Some(&true)
     }
 }
 
-fn below(schema: &Schema) -> impl Iterator<Item = Id> {
+fn below(schema: &ValueSchema) -> impl Iterator<Item = SchemaId> {
     let additional = match schema.additional {
         Additional::Each(id) => Some(id),
         _ => None,
@@ -82,11 +82,11 @@ fn below(schema: &Schema) -> impl Iterator<Item = Id> {
 }
 
 /// Evaluates the rules on an object that is otherwise valid.
-pub(super) fn faults<'t>(root: Node<'t>, schemas: &Schemas, rules: &Rules) -> Vec<Fault<'t>> {
-    let mut walk = Walk {
+pub(super) fn faults<'t>(root: Node<'t>, schemas: &Schemas, rules: &CelRules) -> Vec<Fault<'t>> {
+    let mut walk = RuleWalk {
         schemas,
         rules,
-        budget: Budget::of_steps(STEPS + STEPS_PER_NODE * size(root)),
+        budget: Budget::with_steps(STEPS + STEPS_PER_NODE * size(root)),
         seen: FxHashSet::default(),
         faults: Vec::new(),
     };
@@ -140,18 +140,18 @@ fn size(root: Node<'_>) -> usize {
     count
 }
 
-struct Walk<'s, 't> {
+struct RuleWalk<'s, 't> {
     schemas: &'s Schemas,
-    rules: &'s Rules,
+    rules: &'s CelRules,
     budget: Budget,
     /// Alias targets with their schema, so that each is checked once.
-    seen: FxHashSet<(u32, Id)>,
+    seen: FxHashSet<(u32, SchemaId)>,
     faults: Vec<Fault<'t>>,
 }
 
-impl<'s, 't: 's> Walk<'s, 't> {
+impl<'s, 't: 's> RuleWalk<'s, 't> {
     /// Evaluates the rules of one non-null value.
-    fn place(&mut self, node: Node<'t>, schema: &'s Schema, id: Id) {
+    fn place(&mut self, node: Node<'t>, schema: &'s ValueSchema, id: SchemaId) {
         if node.kind() == Kind::Scalar && node.is_null() {
             return;
         }
@@ -178,7 +178,7 @@ impl<'s, 't: 's> Walk<'s, 't> {
         }
     }
 
-    fn rule(&mut self, node: Node<'t>, id: ShapeId, rule: &Rule, program: &Program) {
+    fn rule(&mut self, node: Node<'t>, id: ShapeId, rule: &CelRule, program: &CompiledCelRule) {
         if program.rule.mentions("oldSelf") && !rule.has_optional_old_self {
             return;
         }
@@ -197,7 +197,7 @@ impl<'s, 't: 's> Walk<'s, 't> {
         self.faults.push(Fault {
             node: place,
             correction: None,
-            problem: Problem::Unreadable(format!("violates a CRD rule: {message}").into()),
+            problem: FaultKind::Unreadable(format!("violates a CRD rule: {message}").into()),
         });
     }
 
@@ -205,14 +205,14 @@ impl<'s, 't: 's> Walk<'s, 't> {
         self.faults.push(Fault {
             node,
             correction: None,
-            problem: Problem::NotEvaluated,
+            problem: FaultKind::NotEvaluated,
         });
     }
 }
 
-impl Rule {
+impl CelRule {
     /// The compiled rule, for the schema `id` that has it.
-    pub(super) fn program(&self, rules: &Rules, id: Id) -> Option<&Program> {
+    pub(super) fn program(&self, rules: &CelRules, id: SchemaId) -> Option<&CompiledCelRule> {
         self.program
             .get_or_init(|| self.compiled(&rules.shapes, &rules.shapes.type_of(id)?))
             .as_ref()
@@ -221,7 +221,7 @@ impl Rule {
     /// The message for a failure.
     pub(super) fn message(
         &self,
-        program: &Program,
+        program: &CompiledCelRule,
         bindings: &Bindings<'_>,
         budget: &Budget,
     ) -> String {
@@ -252,20 +252,20 @@ impl Rule {
     }
 
     /// Returns `None` if the rule is invalid or unsupported.
-    fn compiled(&self, shapes: &Shapes, of: &Type) -> Option<Program> {
-        let typed = |text: &str, wanted: fn(&Type) -> bool| {
+    fn compiled(&self, shapes: &Shapes, of: &CelType) -> Option<CompiledCelRule> {
+        let typed = |text: &str, wanted: fn(&CelType) -> bool| {
             let expression = Expression::parse(text).ok()?;
             let found = expression
                 .type_in(scope(shapes, &variables(of, self.has_optional_old_self)))
                 .ok()?;
             wanted(&found).then_some(expression)
         };
-        Some(Program {
-            rule: typed(&self.rule, |of| matches!(of, Type::Bool))?,
+        Some(CompiledCelRule {
+            rule: typed(&self.rule, |of| matches!(of, CelType::Bool))?,
             message: self
                 .message_expression
                 .as_ref()
-                .and_then(|text| typed(text, |of| matches!(of, Type::String))),
+                .and_then(|text| typed(text, |of| matches!(of, CelType::String))),
         })
     }
 
@@ -298,9 +298,9 @@ impl Rule {
 }
 
 /// The variables of a rule.
-pub(super) fn variables(of: &Type, has_optional_old_self: bool) -> [(&'static str, Type); 2] {
+pub(super) fn variables(of: &CelType, has_optional_old_self: bool) -> [(&'static str, CelType); 2] {
     let old = if has_optional_old_self {
-        Type::Optional(of.clone().into())
+        CelType::Optional(of.clone().into())
     } else {
         of.clone()
     };
@@ -308,8 +308,8 @@ pub(super) fn variables(of: &Type, has_optional_old_self: bool) -> [(&'static st
 }
 
 /// A stored CRD can use all CEL functions.
-fn scope<'s>(shapes: &'s Shapes, variables: &'s [(&'s str, Type)]) -> Scope<'s> {
-    Scope {
+fn scope<'s>(shapes: &'s Shapes, variables: &'s [(&'s str, CelType)]) -> TypeScope<'s> {
+    TypeScope {
         shapes,
         variables,
         minor: u8::MAX,

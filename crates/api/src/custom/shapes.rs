@@ -1,12 +1,12 @@
 //! Converts a lowered schema to CEL types (`k8s.io/apiserver/pkg/cel/common/schemas.go`). A shape has the index of its schema.
 
-use seaworthy_cel::{Field, ListOrder, Shape, ShapeId, ShapeKind, Shapes, escaped};
+use seaworthy_cel::{ListOrder, Shape, ShapeField, ShapeId, ShapeKind, Shapes, escaped};
 
-use super::format::Format;
-use super::lower::{Additional, JsonType, ListType, Schema};
+use super::format::StringFormat;
+use super::lower::{Additional, ListType, SchemaType, ValueSchema};
 
 /// Returns the shapes of all schemas, followed by implicit shapes.
-pub(super) fn of(schemas: &[Schema]) -> Shapes {
+pub(super) fn of(schemas: &[ValueSchema]) -> Shapes {
     let mut shapes = Shapes::default();
     for (id, schema) in schemas.iter().enumerate() {
         shapes.add(Shape {
@@ -17,7 +17,7 @@ pub(super) fn of(schemas: &[Schema]) -> Shapes {
     }
     for (id, schema) in schemas.iter().enumerate() {
         let is_whole = id == 0 || schema.is_embedded;
-        if is_whole && matches!(schema.of, Some(JsonType::Object)) {
+        if is_whole && matches!(schema.of, Some(SchemaType::Object)) {
             let of = whole(&mut shapes, schema);
             shapes.replace(
                 id,
@@ -32,33 +32,33 @@ pub(super) fn of(schemas: &[Schema]) -> Shapes {
     shapes
 }
 
-fn shape(schema: &Schema, id: ShapeId) -> ShapeKind {
+fn shape(schema: &ValueSchema, id: ShapeId) -> ShapeKind {
     match schema.of {
-        Some(JsonType::IntOrString) => ShapeKind::Anything,
-        Some(JsonType::Array) => match schema.items {
+        Some(SchemaType::IntOrString) => ShapeKind::Anything,
+        Some(SchemaType::Array) => match schema.items {
             Some(items) if items > id => ShapeKind::List(items, order(&schema.list)),
             _ => ShapeKind::Hidden,
         },
-        Some(JsonType::Object) => match schema.additional {
+        Some(SchemaType::Object) => match schema.additional {
             Additional::Each(below) if below > id => ShapeKind::Map(below),
             _ => ShapeKind::Object(fields(schema).collect()),
         },
-        Some(JsonType::String) => match schema.checks.format {
-            Some(Format::Byte) => ShapeKind::Bytes,
-            Some(Format::Duration) => ShapeKind::Duration,
-            Some(Format::Date | Format::DateTime) => ShapeKind::Timestamp,
+        Some(SchemaType::String) => match schema.checks.format {
+            Some(StringFormat::Byte) => ShapeKind::Bytes,
+            Some(StringFormat::Duration) => ShapeKind::Duration,
+            Some(StringFormat::Date | StringFormat::DateTime) => ShapeKind::Timestamp,
             _ => ShapeKind::String,
         },
-        Some(JsonType::Integer) => ShapeKind::Int,
-        Some(JsonType::Number) => ShapeKind::Double,
-        Some(JsonType::Boolean) => ShapeKind::Bool,
+        Some(SchemaType::Integer) => ShapeKind::Int,
+        Some(SchemaType::Number) => ShapeKind::Double,
+        Some(SchemaType::Boolean) => ShapeKind::Bool,
         None => ShapeKind::Hidden,
     }
 }
 
-fn fields(schema: &Schema) -> impl Iterator<Item = (Box<str>, Field)> {
+fn fields(schema: &ValueSchema) -> impl Iterator<Item = (Box<str>, ShapeField)> {
     schema.properties.iter().filter_map(|(key, shape)| {
-        let field = Field {
+        let field = ShapeField {
             key: key.clone(),
             shape: *shape,
         };
@@ -67,14 +67,14 @@ fn fields(schema: &Schema) -> impl Iterator<Item = (Box<str>, Field)> {
 }
 
 /// Adds the fields that every object has, regardless of its schema.
-fn whole(shapes: &mut Shapes, schema: &Schema) -> ShapeKind {
+fn whole(shapes: &mut Shapes, schema: &ValueSchema) -> ShapeKind {
     let text = shapes.add(Shape {
         of: ShapeKind::String,
         ..Shape::default()
     });
     let texts = |names: &[&str]| {
         let named = names.iter().map(|name| {
-            let field = Field {
+            let field = ShapeField {
                 key: (*name).into(),
                 shape: text,
             };
@@ -86,7 +86,7 @@ fn whole(shapes: &mut Shapes, schema: &Schema) -> ShapeKind {
         of: ShapeKind::Object(texts(&["name", "generateName"]).into_iter().collect()),
         ..Shape::default()
     });
-    let metadata = Field {
+    let metadata = ShapeField {
         key: "metadata".into(),
         shape: metadata,
     };

@@ -7,9 +7,9 @@ use seaworthy_base::budget::Budget;
 use seaworthy_cel::{Bindings, Truth};
 use seaworthy_yaml::Node;
 
-use super::lower::{Additional, Id, ListType, Schema, Schemas};
-use super::rules::{Rule, Rules};
-use crate::update::{Reason, Refusal, Stored};
+use super::lower::{Additional, ListType, SchemaId, Schemas, ValueSchema};
+use super::rules::{CelRule, CelRules};
+use crate::update::{Refusal, RefusalReason, Stored};
 
 /// Limits for one object.
 const MAX_STEPS: usize = 2_000_000;
@@ -17,11 +17,11 @@ const MAX_FIELDS: usize = 100_000;
 
 /// A field on both sides. A side that is `None` has the default of the schema.
 #[derive(Clone, Copy)]
-struct Field<'t> {
+struct TransitionField<'t> {
     old: Option<Node<'t>>,
     new: Option<Node<'t>>,
     parent: Node<'t>,
-    schema: Id,
+    schema: SchemaId,
 }
 
 /// The rules that fail for an update.
@@ -29,10 +29,10 @@ pub(super) fn refusals<'t>(
     old: Node<'t>,
     new: Node<'t>,
     schemas: &Schemas,
-    rules: &Rules,
+    rules: &CelRules,
 ) -> Vec<Refusal<'t>> {
-    let (budget, mut refusals) = (Budget::of_steps(MAX_STEPS), Vec::<Refusal<'t>>::new());
-    let mut fields = vec![Field {
+    let (budget, mut refusals) = (Budget::with_steps(MAX_STEPS), Vec::<Refusal<'t>>::new());
+    let mut fields = vec![TransitionField {
         old: Some(old),
         new: Some(new),
         parent: new,
@@ -57,7 +57,7 @@ pub(super) fn refusals<'t>(
                 refusals.push(Refusal {
                     field: node.key_text().unwrap_or_default().into(),
                     node,
-                    reason: Reason::Rule(message),
+                    reason: RefusalReason::Rule(message),
                 });
             }
         }
@@ -65,7 +65,7 @@ pub(super) fn refusals<'t>(
             let status = schema
                 .property("status")
                 .filter(|_| field.schema == 0 && schemas.has_status);
-            let is_written = |child: &Field<'_>| {
+            let is_written = |child: &TransitionField<'_>| {
                 child.old.or(child.new).is_some() && Some(child.schema) != status
             };
             fields.extend(children(old, new, schema).into_iter().filter(is_written));
@@ -76,10 +76,10 @@ pub(super) fn refusals<'t>(
 
 /// The message of a transition rule that fails.
 fn failure(
-    rule: &Rule,
-    field: Field<'_>,
-    schema: &Schema,
-    rules: &Rules,
+    rule: &CelRule,
+    field: TransitionField<'_>,
+    schema: &ValueSchema,
+    rules: &CelRules,
     budget: &Budget,
 ) -> Option<String> {
     let program = rule
@@ -104,8 +104,8 @@ fn failure(
 }
 
 /// The fields that correspond to each other. Only the items of a list with keys do.
-fn children<'t>(old: Node<'t>, new: Node<'t>, schema: &Schema) -> Vec<Field<'t>> {
-    let field = |old, value, schema| Field {
+fn children<'t>(old: Node<'t>, new: Node<'t>, schema: &ValueSchema) -> Vec<TransitionField<'t>> {
+    let field = |old, value, schema| TransitionField {
         old,
         new: value,
         parent: new,
@@ -144,7 +144,7 @@ fn children<'t>(old: Node<'t>, new: Node<'t>, schema: &Schema) -> Vec<Field<'t>>
     }
 }
 
-impl<'t> Field<'t> {
+impl<'t> TransitionField<'t> {
     /// The changed value below this field that the message names, or else the first one.
     fn changed_node(self, message: &str) -> Node<'t> {
         let differences = self

@@ -7,7 +7,9 @@ use seaworthy_base::budget::Budget;
 use seaworthy_base::value::placeholder;
 use seaworthy_yaml::{Kind, Node, Scalar, Syntax, Tree};
 
-use super::lower::{Additional, Checks, EnumValue, Id, JsonType, ListType, Schema, Schemas, word};
+use super::lower::{
+    Additional, Checks, EnumValue, ListType, SchemaId, SchemaType, Schemas, ValueSchema, word,
+};
 use super::rules;
 use super::value::{
     describe_choice, nameless, near_match, one_of, steps, word_key, wrong_count, wrong_number,
@@ -15,7 +17,7 @@ use super::value::{
 };
 use crate::Correction;
 use crate::scalar::unquoted;
-use crate::walk::{Fault, Problem, budget_for, metadata_faults};
+use crate::walk::{Fault, FaultKind, budget_for, metadata_faults};
 
 /// The nesting limit for `anyOf`, `oneOf` and `not`.
 const MAX_DEPTH: u8 = 8;
@@ -23,8 +25,8 @@ const MAX_DEPTH: u8 = 8;
 /// Every fault of the object, in the order of the walk.
 pub(super) fn faults<'t>(root: Node<'t>, schemas: &Schemas, minor: u8) -> Vec<Fault<'t>> {
     let budget = budget_for(root);
-    let mut validator = Validator::new(schemas, &budget, minor, 0);
-    validator.all(Place {
+    let mut validator = CustomValidator::new(schemas, &budget, minor, 0);
+    validator.all(ValidatedValue {
         node: root,
         schema: schemas.root,
         part: Mode::Root,
@@ -34,7 +36,7 @@ pub(super) fn faults<'t>(root: Node<'t>, schemas: &Schemas, minor: u8) -> Vec<Fa
         return vec![Fault::over_budget(root)];
     }
     let is_as_wanted = |fault: &Fault<'_>| {
-        matches!(fault.problem, Problem::Unknown(_)) || !fault.problem.is_refused()
+        matches!(fault.problem, FaultKind::Unknown(_)) || !fault.problem.is_refused()
     };
     // The API server evaluates CEL rules only if the schema accepts the object.
     if let Some(rules) = &schemas.rules
@@ -54,11 +56,11 @@ pub(crate) fn fault_of_default<'t>(
 ) -> Option<(Node<'t>, Cow<'static, str>)> {
     let schemas = Schemas::lowered(schema, false)?;
     let budget = budget_for(schema);
-    let mut validator = Validator {
+    let mut validator = CustomValidator {
         fills_in: false,
-        ..Validator::new(&schemas, &budget, minor, 0)
+        ..CustomValidator::new(&schemas, &budget, minor, 0)
     };
-    validator.all(Place {
+    validator.all(ValidatedValue {
         node: default,
         schema: 0,
         part: Mode::Structure,
@@ -69,23 +71,24 @@ pub(crate) fn fault_of_default<'t>(
         .next()
         .filter(|_| !budget.is_exhausted())?;
     let words = match fault.problem {
-        Problem::Unreadable(words)
-        | Problem::Dropped(words)
-        | Problem::NotInEnum { message: words, .. } => words,
-        Problem::Unquoted(what) => format!("must be a string, not {what}").into(),
-        Problem::Missing(field) => format!("needs the field `{field}`").into(),
-        Problem::Unknown(_) | Problem::Blank(_) | Problem::NotEvaluated | Problem::OverBudget => {
-            "must not have unknown fields".into()
-        }
+        FaultKind::Unreadable(words)
+        | FaultKind::Dropped(words)
+        | FaultKind::NotInEnum { message: words, .. } => words,
+        FaultKind::Unquoted(what) => format!("must be a string, not {what}").into(),
+        FaultKind::Missing(field) => format!("needs the field `{field}`").into(),
+        FaultKind::Unknown(_)
+        | FaultKind::Blank(_)
+        | FaultKind::NotEvaluated
+        | FaultKind::OverBudget => "must not have unknown fields".into(),
     };
     Some((fault.node, words))
 }
 
 /// A value to validate.
 #[derive(Clone, Copy)]
-struct Place<'t> {
+struct ValidatedValue<'t> {
     node: Node<'t>,
-    schema: Id,
+    schema: SchemaId,
     part: Mode,
 }
 
@@ -99,23 +102,23 @@ enum Mode {
     /// Full validation that allows unknown fields, for items of a list that preserves them.
     Kept,
     /// Value constraints only, as in `allOf`: no field is unknown. Holds the structural schema of the value, which has the defaults.
-    Values(Option<Id>),
+    Values(Option<SchemaId>),
 }
 
-struct Validator<'s, 't> {
+struct CustomValidator<'s, 't> {
     schemas: &'s Schemas,
     budget: &'s Budget,
     minor: u8,
     depth: u8,
     /// Whether absent fields get their defaults first. They do not when a default itself is validated.
     fills_in: bool,
-    pending: Vec<Place<'t>>,
+    pending: Vec<ValidatedValue<'t>>,
     /// Alias targets with their schema, so that each is checked once.
-    shared: FxHashSet<(u32, Id)>,
+    shared: FxHashSet<(u32, SchemaId)>,
     faults: Vec<Fault<'t>>,
 }
 
-impl<'s, 't> Validator<'s, 't> {
+impl<'s, 't> CustomValidator<'s, 't> {
     fn new(schemas: &'s Schemas, budget: &'s Budget, minor: u8, depth: u8) -> Self {
         Self {
             schemas,
@@ -129,14 +132,14 @@ impl<'s, 't> Validator<'s, 't> {
         }
     }
 
-    fn all(&mut self, place: Place<'t>) {
+    fn all(&mut self, place: ValidatedValue<'t>) {
         self.pending.push(place);
         while let Some(place) = self.pending.pop() {
             self.place(place);
         }
     }
 
-    fn place(&mut self, place: Place<'t>) {
+    fn place(&mut self, place: ValidatedValue<'t>) {
         let Some(schema) = self.schemas.get(place.schema) else {
             return;
         };
@@ -148,18 +151,18 @@ impl<'s, 't> Validator<'s, 't> {
         {
             return;
         }
-        if node.kind() == Kind::Scalar && placeholder::is_unknown(&node.text()) {
+        if node.kind() == Kind::Scalar && placeholder::is_placeholder(&node.text()) {
             return;
         }
         if node.alias().is_some() && !self.shared.insert((node.id(), place.schema)) {
             return;
         }
         if let Some(words) = schema.of.and_then(|of| wrong_type(node, of, schema)) {
-            let what = unquoted(node).filter(|_| schema.of == Some(JsonType::String));
-            let problem = what.map_or(Problem::Unreadable(words), Problem::Unquoted);
+            let what = unquoted(node).filter(|_| schema.of == Some(SchemaType::String));
+            let problem = what.map_or(FaultKind::Unreadable(words), FaultKind::Unquoted);
             let correction = match schema.of {
-                Some(JsonType::Integer | JsonType::Number) => Correction::integer(node),
-                Some(JsonType::Boolean) => Correction::boolean(node),
+                Some(SchemaType::Integer | SchemaType::Number) => Correction::integer(node),
+                Some(SchemaType::Boolean) => Correction::boolean(node),
                 _ => None,
             };
             return self.faults.push(Fault {
@@ -183,7 +186,7 @@ impl<'s, 't> Validator<'s, 't> {
         self.junctors(place, &schema.checks);
     }
 
-    fn object(&mut self, place: Place<'t>, schema: &'s Schema) {
+    fn object(&mut self, place: ValidatedValue<'t>, schema: &'s ValueSchema) {
         let node = place.node;
         let is_whole = place.part == Mode::Root
             || schema.is_embedded && !matches!(place.part, Mode::Values(_));
@@ -193,7 +196,7 @@ impl<'s, 't> Validator<'s, 't> {
                 continue;
             };
             if is_whole && matches!(&*name, "apiVersion" | "kind" | "metadata") {
-                self.of_every_object(&name, value, schema);
+                self.check_common_field(&name, value, schema);
                 count += 1;
             } else if self.entry(&name, value, place, schema) {
                 count += 1;
@@ -225,7 +228,7 @@ impl<'s, 't> Validator<'s, 't> {
     }
 
     /// Validates `apiVersion`, `kind` or `metadata`. Metadata must match both `ObjectMeta` and the schema.
-    fn of_every_object(&mut self, name: &str, value: Node<'t>, schema: &Schema) {
+    fn check_common_field(&mut self, name: &str, value: Node<'t>, schema: &ValueSchema) {
         if name != "metadata" {
             if !value.is_null() && value.as_str().is_none_or(|text| text.is_empty()) {
                 self.refuse(value, "must be a non-empty string".into());
@@ -233,7 +236,7 @@ impl<'s, 't> Validator<'s, 't> {
         } else {
             self.faults.extend(metadata_faults(value, self.minor));
             if let Some(schema) = schema.property(name) {
-                self.pending.push(Place {
+                self.pending.push(ValidatedValue {
                     node: value,
                     schema,
                     part: Mode::Values(None),
@@ -247,8 +250,8 @@ impl<'s, 't> Validator<'s, 't> {
         &mut self,
         name: &str,
         value: Node<'t>,
-        parent: Place<'t>,
-        schema: &'s Schema,
+        parent: ValidatedValue<'t>,
+        schema: &'s ValueSchema,
     ) -> bool {
         let part = parent.part;
         let below = match (schema.property(name), schema.additional) {
@@ -257,14 +260,14 @@ impl<'s, 't> Validator<'s, 't> {
             (None, Additional::Unknown) => {
                 let is_known = schema.preserves
                     || matches!(part, Mode::Kept | Mode::Values(_))
-                    || placeholder::is_unknown(name);
+                    || placeholder::is_placeholder(name);
                 if !is_known {
                     let names = schema.properties.iter().map(|(name, _)| &**name);
                     let hint = self.hint(name, parent, schema);
                     self.faults.push(Fault {
                         node: value,
                         correction: Correction::key(name, names),
-                        problem: Problem::Unknown(hint),
+                        problem: FaultKind::Unknown(hint),
                     });
                 }
                 return true;
@@ -281,7 +284,7 @@ impl<'s, 't> Validator<'s, 't> {
                 }
                 _ => Mode::Structure,
             };
-            self.pending.push(Place {
+            self.pending.push(ValidatedValue {
                 node: value,
                 schema: below,
                 part,
@@ -293,7 +296,7 @@ impl<'s, 't> Validator<'s, 't> {
     }
 
     /// Suggests the field that an unknown `name` was meant to be.
-    fn hint(&self, name: &str, parent: Place<'t>, schema: &Schema) -> Option<String> {
+    fn hint(&self, name: &str, parent: ValidatedValue<'t>, schema: &ValueSchema) -> Option<String> {
         let spec = schema
             .property("spec")
             .filter(|_| parent.part == Mode::Root);
@@ -313,7 +316,7 @@ impl<'s, 't> Validator<'s, 't> {
     fn missing<'n>(&mut self, node: Node<'t>, names: impl Iterator<Item = &'n str>) {
         for name in names {
             let problem = match node.get_written(name) {
-                None => Problem::Missing(Cow::Owned(name.to_owned())),
+                None => FaultKind::Missing(Cow::Owned(name.to_owned())),
                 Some(value) if value.is_null() => {
                     self.refuse(value, "is required but has no value".into());
                     continue;
@@ -328,7 +331,7 @@ impl<'s, 't> Validator<'s, 't> {
         }
     }
 
-    fn list(&mut self, place: Place<'t>, schema: &'s Schema) {
+    fn list(&mut self, place: ValidatedValue<'t>, schema: &'s ValueSchema) {
         let node = place.node;
         if let Some(words) = wrong_count(node.len(), schema.checks.items, "items") {
             self.refuse(node, words);
@@ -340,7 +343,7 @@ impl<'s, 't> Validator<'s, 't> {
             Mode::Root | Mode::Structure => Mode::Structure,
         };
         if let Some(items) = schema.items {
-            let places = node.items().map(|node| Place {
+            let places = node.items().map(|node| ValidatedValue {
                 node,
                 schema: items,
                 part,
@@ -382,7 +385,7 @@ impl<'s, 't> Validator<'s, 't> {
             });
             let near = near_match(&node.text(), allowed).map(String::from);
             let correction = Correction::word(node, near.as_deref().as_slice());
-            let problem = Problem::NotInEnum {
+            let problem = FaultKind::NotInEnum {
                 message: one_of(&checks.words),
                 near,
             };
@@ -404,7 +407,7 @@ impl<'s, 't> Validator<'s, 't> {
         }
     }
 
-    fn structure(&self, part: Mode) -> Option<&'s Schema> {
+    fn structure(&self, part: Mode) -> Option<&'s ValueSchema> {
         match part {
             Mode::Values(structure) => self.schemas.get(structure?),
             _ => None,
@@ -412,7 +415,7 @@ impl<'s, 't> Validator<'s, 't> {
     }
 
     /// Checks the defaults of absent fields against a branch of `anyOf` or similar. The API server applies defaults first.
-    fn check_defaults(&mut self, node: Node<'t>, branch: &Schema, structure: &Schema) {
+    fn check_defaults(&mut self, node: Node<'t>, branch: &ValueSchema, structure: &ValueSchema) {
         for (name, schema) in &branch.properties {
             let field = structure
                 .property(name)
@@ -433,7 +436,7 @@ impl<'s, 't> Validator<'s, 't> {
     }
 
     /// Returns whether a required field is satisfied by a default or by an allowed null.
-    fn is_filled_in(&self, schema: &Schema, node: Node<'_>, name: &str) -> bool {
+    fn is_filled_in(&self, schema: &ValueSchema, node: Node<'_>, name: &str) -> bool {
         let property = schema.property(name).and_then(|id| self.schemas.get(id));
         property.is_some_and(|property| {
             self.fills_in && property.default.is_some()
@@ -441,7 +444,7 @@ impl<'s, 't> Validator<'s, 't> {
         })
     }
 
-    fn junctors(&mut self, place: Place<'t>, checks: &Checks) {
+    fn junctors(&mut self, place: ValidatedValue<'t>, checks: &Checks) {
         let node = place.node;
         let part = match place.part {
             Mode::Values(_) => place.part,
@@ -449,14 +452,14 @@ impl<'s, 't> Validator<'s, 't> {
         };
         let all = checks.all_of.iter();
         self.pending
-            .extend(all.map(|&schema| Place { node, schema, part }));
+            .extend(all.map(|&schema| ValidatedValue { node, schema, part }));
         if self.depth >= MAX_DEPTH {
             return;
         }
-        let matches = |schema: &&Id| self.matches(node, **schema, part);
+        let matches = |schema: &&SchemaId| self.matches(node, **schema, part);
         let (any_of, one_of) = (&checks.any_of, &checks.one_of);
         // A placeholder matches every branch, so only the absence of a match is certain.
-        let is_known = || !placeholder::is_unknown(node.raw());
+        let is_known = || !placeholder::is_placeholder(node.raw());
         let count = one_of.iter().filter(matches).count();
         let message = if !any_of.is_empty() && !any_of.iter().any(|id| matches(&id)) {
             describe_choice(self.schemas, "at least one", any_of)
@@ -471,15 +474,15 @@ impl<'s, 't> Validator<'s, 't> {
     }
 
     /// Returns whether the value matches the schema; `true` beyond the depth limit.
-    fn matches(&self, node: Node<'_>, schema: Id, part: Mode) -> bool {
+    fn matches(&self, node: Node<'_>, schema: SchemaId, part: Mode) -> bool {
         if self.depth >= MAX_DEPTH {
             return true;
         }
-        let mut validator = Validator {
+        let mut validator = CustomValidator {
             fills_in: self.fills_in,
-            ..Validator::new(self.schemas, self.budget, self.minor, self.depth + 1)
+            ..CustomValidator::new(self.schemas, self.budget, self.minor, self.depth + 1)
         };
-        validator.all(Place { node, schema, part });
+        validator.all(ValidatedValue { node, schema, part });
         validator.faults.is_empty()
     }
 
@@ -487,7 +490,7 @@ impl<'s, 't> Validator<'s, 't> {
         self.faults.push(Fault {
             node,
             correction: None,
-            problem: Problem::Unreadable(words),
+            problem: FaultKind::Unreadable(words),
         });
     }
 }

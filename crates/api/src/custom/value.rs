@@ -6,27 +6,29 @@ use std::cmp::Ordering;
 use seaworthy_base::value::{near, placeholder};
 use seaworthy_yaml::{Kind, Node, Scalar};
 
-use super::format::Format;
-use super::lower::{Bound, Checks, EnumValue, Id, JsonType, Schema, Schemas, word};
+use super::format::StringFormat;
+use super::lower::{
+    Checks, EnumValue, NumberLimit, SchemaId, SchemaType, Schemas, ValueSchema, word,
+};
 use crate::scalar;
-use crate::walk::{Fault, Problem};
+use crate::walk::{Fault, FaultKind};
 
 pub(super) fn wrong_type(
     node: Node<'_>,
-    of: JsonType,
-    schema: &Schema,
+    of: SchemaType,
+    schema: &ValueSchema,
 ) -> Option<Cow<'static, str>> {
     let scalar = node.scalar();
     let is_right = match (node.kind(), of) {
-        (Kind::Mapping, JsonType::Object) | (Kind::Sequence, JsonType::Array) => true,
+        (Kind::Mapping, SchemaType::Object) | (Kind::Sequence, SchemaType::Array) => true,
         (Kind::Mapping | Kind::Sequence, _) => false,
         (Kind::Scalar, _) => match (&scalar, of) {
             (Scalar::Null, _) => schema.is_nullable,
-            (Scalar::Str(_), JsonType::String | JsonType::IntOrString)
-            | (Scalar::Bool(_), JsonType::Boolean)
-            | (Scalar::Int(_) | Scalar::UInt(_) | Scalar::Float(_), JsonType::Number) => true,
-            (Scalar::Int(value), JsonType::Integer | JsonType::IntOrString) => {
-                let is_small = schema.checks.format == Some(Format::Int32);
+            (Scalar::Str(_), SchemaType::String | SchemaType::IntOrString)
+            | (Scalar::Bool(_), SchemaType::Boolean)
+            | (Scalar::Int(_) | Scalar::UInt(_) | Scalar::Float(_), SchemaType::Number) => true,
+            (Scalar::Int(value), SchemaType::Integer | SchemaType::IntOrString) => {
+                let is_small = schema.checks.format == Some(StringFormat::Int32);
                 !is_small || i32::try_from(*value).is_ok()
             }
             _ => false,
@@ -36,14 +38,14 @@ pub(super) fn wrong_type(
         return None;
     }
     let wanted = match of {
-        JsonType::Object => "a mapping",
-        JsonType::Array => "a list",
-        JsonType::String => "a string",
-        JsonType::Integer if schema.checks.format.is_some() => "a 32-bit integer",
-        JsonType::Integer => "an integer",
-        JsonType::Number => "a number",
-        JsonType::Boolean => "a boolean",
-        JsonType::IntOrString => "an integer or a string",
+        SchemaType::Object => "a mapping",
+        SchemaType::Array => "a list",
+        SchemaType::String => "a string",
+        SchemaType::Integer if schema.checks.format.is_some() => "a 32-bit integer",
+        SchemaType::Integer => "an integer",
+        SchemaType::Number => "a number",
+        SchemaType::Boolean => "a boolean",
+        SchemaType::IntOrString => "an integer or a string",
     };
     let what = match node.kind() {
         Kind::Mapping => "a mapping",
@@ -72,7 +74,7 @@ pub(super) fn wrong_text(text: &str, checks: &Checks) -> Option<Cow<'static, str
 }
 
 pub(super) fn wrong_number(value: f64, checks: &Checks) -> Option<Cow<'static, str>> {
-    let crosses = |bound: &Bound, beyond: Ordering| match value.partial_cmp(&bound.value) {
+    let crosses = |bound: &NumberLimit, beyond: Ordering| match value.partial_cmp(&bound.value) {
         Some(Ordering::Equal) => bound.is_exclusive,
         order => order == Some(beyond),
     };
@@ -125,7 +127,7 @@ pub(super) fn one_of(words: &[EnumValue]) -> Cow<'static, str> {
 }
 
 /// Describes `anyOf` or `oneOf`, by field names if each branch requires one field.
-pub(super) fn describe_choice(schemas: &Schemas, count: &str, branches: &[Id]) -> String {
+pub(super) fn describe_choice(schemas: &Schemas, count: &str, branches: &[SchemaId]) -> String {
     let branches = branches.iter().filter_map(|id| schemas.get(*id));
     // Protobuf's `oneof` becomes one branch per field, and a `not` branch for none of them.
     let (negated, plain): (Vec<_>, Vec<_>) = branches.partition(|it| it.checks.not.is_some());
@@ -150,7 +152,7 @@ pub(super) fn near_match<'k>(
 }
 
 /// The work of checking a node, without its children.
-pub(super) fn steps(schemas: &Schemas, node: Node<'_>, schema: &Schema) -> usize {
+pub(super) fn steps(schemas: &Schemas, node: Node<'_>, schema: &ValueSchema) -> usize {
     let checks = &schema.checks;
     let length = if node.kind() == Kind::Scalar {
         node.raw().len()
@@ -167,7 +169,7 @@ pub(super) fn steps(schemas: &Schemas, node: Node<'_>, schema: &Schema) -> usize
 
 /// Returns a comparison key for a scalar; `None` for collections and placeholders.
 pub(super) fn word_key(node: Node<'_>) -> Option<String> {
-    let is_known = node.kind() == Kind::Scalar && !placeholder::is_unknown(&node.text());
+    let is_known = node.kind() == Kind::Scalar && !placeholder::is_placeholder(&node.text());
     is_known.then(|| format!("{:?}", word(node)))
 }
 
@@ -178,7 +180,7 @@ pub(super) fn nameless(root: Node<'_>) -> Option<Fault<'_>> {
         let name = metadata.and_then(|metadata| metadata.get(field));
         name.is_some_and(|name| name.kind() != Kind::Scalar || !name.text().is_empty())
     });
-    let problem = Problem::Missing("name".into());
+    let problem = FaultKind::Missing("name".into());
     (!is_named).then_some(Fault {
         node: metadata.unwrap_or(root),
         correction: None,

@@ -3,7 +3,7 @@
 use seaworthy_base::value::ImageReference;
 use seaworthy_yaml::Scalar;
 
-use super::stored::{Content, Fields, Stored};
+use super::stored::{Stored, StoredContent, StoredFields};
 use crate::Type;
 
 /// Fields without a default in which `false`, `0` and `""` differ from no value, because they are pointers in Go.
@@ -15,14 +15,14 @@ const NULLABLE: &str = "adminAccess allowPrivilegeEscalation automountServiceAcc
 /// Whether the field `key` of the type `parent` is stored as if it were not set.
 pub(super) fn is_implied(parent: &str, key: &str, of: Type, value: &Stored<'_>) -> bool {
     let scalar = match &value.content {
-        Content::Scalar(scalar) => scalar,
-        Content::Quantity(_) => return key == "divisor" && value.node.text() == "0",
-        Content::List(items) => {
+        StoredContent::Scalar(scalar) => scalar,
+        StoredContent::Quantity(_) => return key == "divisor" && value.node.text() == "0",
+        StoredContent::List(items) => {
             return items.is_empty()
                 || key == "volumeLifecycleModes"
                     && items.iter().all(|mode| mode.node.text() == "Persistent");
         }
-        Content::Map(fields) => {
+        StoredContent::Map(fields) => {
             let is_always_there = matches!(
                 key,
                 "metadata"
@@ -40,7 +40,7 @@ pub(super) fn is_implied(parent: &str, key: &str, of: Type, value: &Stored<'_>) 
     let is_zero = is_blank || matches!(scalar, Scalar::Int(0) | Scalar::Bool(false));
     match default(parent, key) {
         Some(default) => {
-            *scalar == Scalar::of_plain(default) || is_blank || is_zero && parent == "Probe"
+            *scalar == Scalar::from_plain(default) || is_blank || is_zero && parent == "Probe"
         }
         None => is_zero && !NULLABLE.split(' ').any(|nullable| nullable == key),
     }
@@ -91,7 +91,7 @@ fn default(parent: &str, key: &str) -> Option<&'static str> {
 }
 
 /// Applies the defaults that depend on other fields.
-pub(super) fn normalize(parent: &str, fields: &mut Fields<'_>) {
+pub(super) fn normalize(parent: &str, fields: &mut StoredFields<'_>) {
     let mut rename = |old: &str, new: &'static str| {
         if let Some(value) = fields.remove(old) {
             fields.entry(new.into()).or_insert(value);
@@ -118,11 +118,11 @@ pub(super) fn normalize(parent: &str, fields: &mut Fields<'_>) {
         }
         "PodFailurePolicyOnPodConditionsPattern" => remove_if(fields, "status", "True"),
         "Volume" => fields.retain(|key, value| {
-            key != "emptyDir" || !value.fields().is_some_and(Fields::is_empty)
+            key != "emptyDir" || !value.fields().is_some_and(StoredFields::is_empty)
         }),
         "Secret" => {
             if let Some(strings) = fields.remove("stringData")
-                && let Content::Map(data) = &mut fields
+                && let StoredContent::Map(data) = &mut fields
                     .entry("data".into())
                     .or_insert(strings.clone())
                     .content
@@ -134,6 +134,6 @@ pub(super) fn normalize(parent: &str, fields: &mut Fields<'_>) {
     }
 }
 
-fn remove_if(fields: &mut Fields<'_>, key: &str, default: &str) {
+fn remove_if(fields: &mut StoredFields<'_>, key: &str, default: &str) {
     fields.retain(|name, value| name != key || value.node.text() != default);
 }

@@ -24,12 +24,12 @@ pub struct Refusal<'t> {
     /// The first change in that field; see [`Difference::node`].
     pub node: Node<'t>,
     /// The reason for the refusal.
-    pub reason: Reason,
+    pub reason: RefusalReason,
 }
 
 /// Why a field cannot get its new value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Reason {
+pub enum RefusalReason {
     /// It cannot change.
     Immutable,
     /// The cluster chose the value. The update is only accepted if the manifest now names that same value.
@@ -59,7 +59,7 @@ pub fn refusals<'t>(
 ) -> Vec<Refusal<'t>> {
     const VERIFIED_MINOR: u8 = 34;
     let [old, new] = &[old, new].map(|root| Stored::new(root, minor.min(VERIFIED_MINOR)));
-    let mut update = Update {
+    let mut update = UpdateValidator {
         old: Cow::Borrowed(old),
         new: Cow::Borrowed(new),
         refusals: Vec::new(),
@@ -125,14 +125,14 @@ pub fn claim_size(claim: &Stored<'_>) -> Option<Quantity> {
 }
 
 /// In its methods, `paths` are paths with dots, and spaces between them.
-struct Update<'a, 't> {
+struct UpdateValidator<'a, 't> {
     old: Cow<'a, Stored<'t>>,
     new: Cow<'a, Stored<'t>>,
     refusals: Vec<Refusal<'t>>,
 }
 
-impl Update<'_, '_> {
-    fn refuse(&mut self, path: &str, reason: Reason) {
+impl UpdateValidator<'_, '_> {
+    fn refuse(&mut self, path: &str, reason: RefusalReason) {
         let differences = self.new.differences(&self.old, path);
         if let Some(first) = differences.iter().find(|difference| !difference.is_unknown) {
             self.refusals.push(Refusal {
@@ -146,7 +146,7 @@ impl Update<'_, '_> {
     fn fixed(&mut self, paths: &str) {
         paths
             .split(' ')
-            .for_each(|path| self.refuse(path, Reason::Immutable));
+            .for_each(|path| self.refuse(path, RefusalReason::Immutable));
     }
 
     /// Excludes fields below `parent` from all further comparisons.
@@ -162,7 +162,7 @@ impl Update<'_, '_> {
         let specs = [&self.old, &self.new].map(|object| object.at("spec").and_then(Stored::fields));
         let keys = specs.into_iter().flatten().flat_map(|fields| fields.keys());
         for path in std::collections::BTreeSet::from_iter(keys.map(|key| format!("spec.{key}"))) {
-            self.refuse(&path, Reason::Immutable);
+            self.refuse(&path, RefusalReason::Immutable);
         }
     }
 
@@ -170,7 +170,7 @@ impl Update<'_, '_> {
     fn assigned(&mut self, key: &str) {
         let path = format!("spec.{key}");
         if self.old.at(&path).is_none() {
-            self.refuse(&path, Reason::Assigned);
+            self.refuse(&path, RefusalReason::Assigned);
             self.allow("spec", key);
         }
     }
@@ -189,7 +189,7 @@ impl Update<'_, '_> {
             .get_written("rollingUpdate")
             .is_some();
         if self.old.at(path).is_none() && !clears_it {
-            self.refuse(&format!("{path}.type"), Reason::LeftoverStrategy);
+            self.refuse(&format!("{path}.type"), RefusalReason::LeftoverStrategy);
         }
     }
 
@@ -313,7 +313,7 @@ impl Update<'_, '_> {
             match (self.old.items(path).first(), self.new.items(path).first()) {
                 (Some(old), Some(new)) if old != new => self.fixed(path),
                 (None, Some(new)) if new.node.text() == "IPv6" => {
-                    self.refuse(path, Reason::Assigned)
+                    self.refuse(path, RefusalReason::Assigned)
                 }
                 _ => {}
             }
@@ -325,7 +325,7 @@ impl Update<'_, '_> {
             .zip(claim_size(&self.new))
             .is_some_and(|(old, new)| new < old)
         {
-            self.refuse(CLAIM_SIZE, Reason::Shrinks);
+            self.refuse(CLAIM_SIZE, RefusalReason::Shrinks);
         }
         self.allow(
             "spec",
@@ -377,7 +377,7 @@ impl Update<'_, '_> {
             self.refusals.push(Refusal {
                 field,
                 node,
-                reason: Reason::StoredVersion,
+                reason: RefusalReason::StoredVersion,
             });
         }
     }
@@ -393,7 +393,7 @@ fn pull_policies<'t>(pod: &Stored<'t>) -> impl Iterator<Item = Option<Cow<'t, st
 }
 
 /// The requests of each container. In a pod, they default to the limits.
-fn requests<'t>(pod: &Stored<'t>) -> Vec<stored::Fields<'t>> {
+fn requests<'t>(pod: &Stored<'t>) -> Vec<stored::StoredFields<'t>> {
     let effective = |container: &Stored<'t>| {
         ["resources.limits", "resources.requests"]
             .iter()

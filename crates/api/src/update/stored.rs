@@ -18,17 +18,17 @@ const MAX_VALUES: usize = 500_000;
 pub struct Stored<'t> {
     /// The node in the manifest.
     pub node: Node<'t>,
-    pub(super) content: Content<'t>,
+    pub(super) content: StoredContent<'t>,
 }
 
-pub(super) type Fields<'t> = BTreeMap<Cow<'t, str>, Stored<'t>>;
+pub(super) type StoredFields<'t> = BTreeMap<Cow<'t, str>, Stored<'t>>;
 
 #[derive(Clone, Debug, PartialEq)]
-pub(super) enum Content<'t> {
+pub(super) enum StoredContent<'t> {
     Scalar(Scalar<'t>),
     Quantity(Quantity),
     List(Vec<Stored<'t>>),
-    Map(Fields<'t>),
+    Map(StoredFields<'t>),
 }
 
 /// A field in which two versions of an object differ.
@@ -57,7 +57,7 @@ impl<'t> Stored<'t> {
         let text = |key| root.get(key).map(Node::text).unwrap_or_default();
         let kind = served(&text("apiVersion"), &text("kind"), minor);
         let of = kind.map_or(Type::Any, |kind| Type::Object(kind.definition));
-        let mut object = Reader {
+        let mut object = StoredReader {
             minor,
             left: MAX_VALUES,
         }
@@ -104,16 +104,16 @@ impl<'t> Stored<'t> {
             .unwrap_or_default()
     }
 
-    pub(super) fn fields(&self) -> Option<&Fields<'t>> {
+    pub(super) fn fields(&self) -> Option<&StoredFields<'t>> {
         match &self.content {
-            Content::Map(fields) => Some(fields),
+            StoredContent::Map(fields) => Some(fields),
             _ => None,
         }
     }
 
     pub(super) fn items(&self, path: &str) -> &[Self] {
         match self.at(path).map(|list| &list.content) {
-            Some(Content::List(items)) => items,
+            Some(StoredContent::List(items)) => items,
             _ => &[],
         }
     }
@@ -121,12 +121,12 @@ impl<'t> Stored<'t> {
     /// Removes a field, from each item of the lists on the way, and then the mappings that it leaves empty.
     pub(super) fn remove(&mut self, path: &str) {
         match (&mut self.content, path.split_once('.')) {
-            (Content::List(items), _) => items.iter_mut().for_each(|item| item.remove(path)),
-            (Content::Map(fields), None) => _ = fields.remove(path),
-            (Content::Map(fields), Some((key, rest))) => {
+            (StoredContent::List(items), _) => items.iter_mut().for_each(|item| item.remove(path)),
+            (StoredContent::Map(fields), None) => _ = fields.remove(path),
+            (StoredContent::Map(fields), Some((key, rest))) => {
                 if let Some(child) = fields.get_mut(key) {
                     child.remove(rest);
-                    if child.fields().is_some_and(Fields::is_empty) {
+                    if child.fields().is_some_and(StoredFields::is_empty) {
                         fields.remove(key);
                     }
                 }
@@ -136,38 +136,40 @@ impl<'t> Stored<'t> {
     }
 }
 
-struct Reader {
+struct StoredReader {
     minor: u8,
     left: usize,
 }
 
-impl Reader {
+impl StoredReader {
     fn read<'t>(&mut self, node: Node<'t>, of: Type, depth: usize) -> Stored<'t> {
         self.left = self.left.saturating_sub(1);
         let content = match (node.kind(), of) {
             _ if self.left == 0 || depth > MAX_DEPTH => {
-                Content::Scalar(Scalar::Str(node.raw().into()))
+                StoredContent::Scalar(Scalar::Str(node.raw().into()))
             }
-            (Kind::Scalar, _) => decode(node, of).unwrap_or_else(|| Content::Scalar(node.scalar())),
+            (Kind::Scalar, _) => {
+                decode(node, of).unwrap_or_else(|| StoredContent::Scalar(node.scalar()))
+            }
             (Kind::Sequence, _) => {
                 let of = if let Type::List(of) = of {
                     *of
                 } else {
                     Type::Any
                 };
-                Content::List(
+                StoredContent::List(
                     node.items()
                         .map(|item| self.read(item, of, depth + 1))
                         .collect(),
                 )
             }
-            (Kind::Mapping, _) => Content::Map(self.read_fields(node, of, depth)),
+            (Kind::Mapping, _) => StoredContent::Map(self.read_fields(node, of, depth)),
         };
         Stored { node, content }
     }
 
-    fn read_fields<'t>(&mut self, node: Node<'t>, of: Type, depth: usize) -> Fields<'t> {
-        let mut fields = Fields::new();
+    fn read_fields<'t>(&mut self, node: Node<'t>, of: Type, depth: usize) -> StoredFields<'t> {
+        let mut fields = StoredFields::new();
         for value in node.entries() {
             let key = value.key_text().unwrap_or_default();
             let inner = match of {
@@ -192,13 +194,13 @@ impl Reader {
     }
 }
 
-fn decode(node: Node<'_>, of: Type) -> Option<Content<'static>> {
+fn decode(node: Node<'_>, of: Type) -> Option<StoredContent<'static>> {
     match of {
-        Type::Quantity => Quantity::parse(&node.text()).map(Content::Quantity),
+        Type::Quantity => Quantity::parse(&node.text()).map(StoredContent::Quantity),
         Type::Bytes => {
             let text = String::from_utf8(seaworthy_yaml::base64(&node.text())?)
                 .unwrap_or_else(|_| node.text().replace('\n', ""));
-            Some(Content::Scalar(Scalar::Str(text.into())))
+            Some(StoredContent::Scalar(Scalar::Str(text.into())))
         }
         _ => None,
     }
@@ -216,7 +218,7 @@ fn compare<'t>(
     }
     let mut node = new.map_or(nearest, |new| new.node);
     match (old.map(|old| &old.content), new.map(|new| &new.content)) {
-        (Some(Content::Map(old)), Some(Content::Map(new))) => {
+        (Some(StoredContent::Map(old)), Some(StoredContent::Map(new))) => {
             for key in new
                 .keys()
                 .chain(old.keys().filter(|key| !new.contains_key(*key)))
@@ -237,7 +239,9 @@ fn compare<'t>(
             }
             return;
         }
-        (Some(Content::List(old)), Some(Content::List(new))) if old.len() == new.len() => {
+        (Some(StoredContent::List(old)), Some(StoredContent::List(new)))
+            if old.len() == new.len() =>
+        {
             for (index, (old, new)) in old.iter().zip(new).enumerate() {
                 compare(
                     Some(old),
@@ -249,7 +253,9 @@ fn compare<'t>(
             }
             return;
         }
-        (Some(Content::List(old)), Some(Content::List(new))) if old.len() < new.len() => {
+        (Some(StoredContent::List(old)), Some(StoredContent::List(new)))
+            if old.len() < new.len() =>
+        {
             node = new[old
                 .iter()
                 .zip(new)
@@ -257,7 +263,7 @@ fn compare<'t>(
                 .count()]
             .node;
         }
-        (Some(Content::Map(old)), None) => {
+        (Some(StoredContent::Map(old)), None) => {
             // The mapping might still be written, with nothing but empty fields.
             node = old
                 .keys()
@@ -272,7 +278,7 @@ fn compare<'t>(
     let is_unknown = old
         .iter()
         .chain(&new)
-        .any(|value| placeholder::is_unknown(&value.node.text()));
+        .any(|value| placeholder::is_placeholder(&value.node.text()));
     let values = [old, new].map(|value| Some(value?.node));
     found.push(Difference {
         path: path.to_owned(),

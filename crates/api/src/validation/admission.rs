@@ -5,7 +5,7 @@ use seaworthy_yaml::{Node, base64};
 
 use super::expressions;
 use super::read::{has, is_blank, is_filled, list, text};
-use super::validator::{Hook, Topic, Validator};
+use super::validator::{ErrorTopic, Hook, Validator};
 
 /// Returns the validation function for a definition of this group.
 pub(super) fn hook(definition: &str) -> Option<Hook> {
@@ -271,12 +271,12 @@ pub(super) fn api_service<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     if let Some(name) = root.at("/metadata/name")
         && name.text() != format!("{version}.{group}")
     {
-        validator.topic = Topic::Name;
+        validator.topic = ErrorTopic::Name;
         validator.invalid(
             name,
             format!("must be `spec.version+\".\"+spec.group`: \"{version}.{group}\""),
         );
-        validator.topic = Topic::Field;
+        validator.topic = ErrorTopic::Field;
     }
     if group.is_empty() && version != "v1" {
         validator.required(

@@ -6,13 +6,13 @@ use seaworthy_base::value::{Grammar, Quantity, ip};
 use seaworthy_yaml::{Kind, Node, Scalar, is_same_key};
 
 use super::read::{is_blank, is_zero};
-use super::validator::{Validator, words};
+use super::validator::{Validator, quoted_list};
 use crate::{Definition, name_index};
 
 /// A constraint on a field. Absent and empty values satisfy all but the first three. In a list, every item is checked, even if
 /// empty.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Constraint {
+pub(super) enum FieldConstraint {
     /// The field is set, and not to the zero value.
     Required,
     /// The field is set.
@@ -65,10 +65,10 @@ pub(super) enum Constraint {
 
 /// A field and its constraints.
 #[derive(Debug)]
-pub(super) struct Row {
+pub(super) struct ConstrainedField {
     /// From the definition to the field; empty for the value itself.
     path: &'static [&'static str],
-    constraints: &'static [Constraint],
+    constraints: &'static [FieldConstraint],
 }
 
 /// A definition with constraints.
@@ -77,13 +77,13 @@ struct Constrained {
     name: &'static str,
     /// The API group that the rows apply to; empty for all other groups.
     group: &'static str,
-    rows: &'static [Row],
+    rows: &'static [ConstrainedField],
 }
 
 include!(concat!(env!("OUT_DIR"), "/constraints.rs"));
 
 /// Returns the constraints of a definition in an API group.
-pub(super) fn rows(name: &str, group: &str) -> &'static [Row] {
+pub(super) fn rows(name: &str, group: &str) -> &'static [ConstrainedField] {
     let is_at = |row| {
         let row: Option<&Constrained> = CONSTRAINED.get(row);
         row.is_some_and(|row| is_same_key(row.name.as_bytes(), name.as_bytes()))
@@ -102,7 +102,7 @@ pub(super) fn rows(name: &str, group: &str) -> &'static [Row] {
 pub(super) fn grammar_of_names(kind: &str, group: &str) -> Grammar {
     let constraints = rows(kind, group).iter().flat_map(|row| row.constraints);
     let mut named = constraints.filter_map(|constraint| match constraint {
-        Constraint::Named(grammar) => Some(*grammar),
+        FieldConstraint::Named(grammar) => Some(*grammar),
         _ => None,
     });
     named.next().unwrap_or(Grammar::Subdomain)
@@ -114,7 +114,7 @@ pub(super) fn validate<'t>(
     validator: &mut Validator<'t>,
     node: Node<'t>,
     definition: &Definition,
-    row: &Row,
+    row: &ConstrainedField,
 ) {
     let Some((field, above)) = row.path.split_last() else {
         for constraint in row.constraints {
@@ -129,7 +129,7 @@ pub(super) fn validate<'t>(
     let is_required = || {
         row.constraints
             .iter()
-            .any(|it| matches!(it, Constraint::Required | Constraint::Present))
+            .any(|it| matches!(it, FieldConstraint::Required | FieldConstraint::Present))
     };
     let is_kept = || {
         definition
@@ -141,18 +141,18 @@ pub(super) fn validate<'t>(
     }
     for constraint in row.constraints {
         match (constraint, value) {
-            (Constraint::Required, Some(value)) if !is_zero(value) => {}
-            (Constraint::Required, _) | (Constraint::Present, None) => {
+            (FieldConstraint::Required, Some(value)) if !is_zero(value) => {}
+            (FieldConstraint::Required, _) | (FieldConstraint::Present, None) => {
                 validator.required(parent, *field, "")
             }
-            (Constraint::Filled, Some(value)) if is_zero(value) => {
+            (FieldConstraint::Filled, Some(value)) if is_zero(value) => {
                 validator.invalid(value, "must not be empty")
             }
-            (Constraint::Unique(by), Some(value)) => unique(validator, value, by),
-            (Constraint::MaxItems(most), Some(value)) if value.len() as i64 > *most => {
+            (FieldConstraint::Unique(by), Some(value)) => unique(validator, value, by),
+            (FieldConstraint::MaxItems(most), Some(value)) if value.len() as i64 > *most => {
                 validator.invalid(value, format!("must have at most {most} items"));
             }
-            (Constraint::Labels, Some(value)) => validator.labels(value),
+            (FieldConstraint::Labels, Some(value)) => validator.labels(value),
             (constraint, Some(value)) if value.kind() == Kind::Sequence => {
                 for item in value.items() {
                     match is_blank(item) {
@@ -168,7 +168,7 @@ pub(super) fn validate<'t>(
 }
 
 /// Checks a constraint across several fields.
-fn together<'t>(validator: &mut Validator<'t>, node: Node<'t>, constraint: Constraint) {
+fn together<'t>(validator: &mut Validator<'t>, node: Node<'t>, constraint: FieldConstraint) {
     let there = |fields: &'static [&'static str]| {
         fields
             .iter()
@@ -176,12 +176,17 @@ fn together<'t>(validator: &mut Validator<'t>, node: Node<'t>, constraint: Const
             .filter(|value| !(value.kind() == Kind::Sequence && value.is_empty()))
     };
     match constraint {
-        Constraint::Exactly(fields) | Constraint::Any(fields) if there(fields).next().is_none() => {
-            validator.invalid(node, format!("one of {} is required", words(fields)));
+        FieldConstraint::Exactly(fields) | FieldConstraint::Any(fields)
+            if there(fields).next().is_none() =>
+        {
+            validator.invalid(node, format!("one of {} is required", quoted_list(fields)));
         }
-        Constraint::Exactly(fields) => {
+        FieldConstraint::Exactly(fields) => {
             for other in there(fields).skip(1) {
-                validator.forbidden(other, format!("only one of {} may be set", words(fields)));
+                validator.forbidden(
+                    other,
+                    format!("only one of {} may be set", quoted_list(fields)),
+                );
             }
         }
         _ => {}
@@ -189,16 +194,16 @@ fn together<'t>(validator: &mut Validator<'t>, node: Node<'t>, constraint: Const
 }
 
 /// Checks a constraint on one value.
-fn one<'t>(validator: &mut Validator<'t>, node: Node<'t>, constraint: Constraint) {
+fn one<'t>(validator: &mut Validator<'t>, node: Node<'t>, constraint: FieldConstraint) {
     match constraint {
-        Constraint::Range(..) | Constraint::Min(_) => {
+        FieldConstraint::Range(..) | FieldConstraint::Min(_) => {
             if let Some(value) = node.as_i64() {
                 integer(validator, node, value, constraint);
             }
         }
-        Constraint::NotNegative => quantity(validator, node, Ordering::Equal),
-        Constraint::Positive => quantity(validator, node, Ordering::Greater),
-        Constraint::IntOrPercent | Constraint::AtMostAll => {
+        FieldConstraint::NotNegative => quantity(validator, node, Ordering::Equal),
+        FieldConstraint::Positive => quantity(validator, node, Ordering::Greater),
+        FieldConstraint::IntOrPercent | FieldConstraint::AtMostAll => {
             int_or_percent(validator, node, constraint)
         }
         _ => {
@@ -209,12 +214,17 @@ fn one<'t>(validator: &mut Validator<'t>, node: Node<'t>, constraint: Constraint
     }
 }
 
-fn integer<'t>(validator: &mut Validator<'t>, node: Node<'t>, value: i64, constraint: Constraint) {
+fn integer<'t>(
+    validator: &mut Validator<'t>,
+    node: Node<'t>,
+    value: i64,
+    constraint: FieldConstraint,
+) {
     match constraint {
-        Constraint::Range(low, high) if !(low..=high).contains(&value) => {
+        FieldConstraint::Range(low, high) if !(low..=high).contains(&value) => {
             validator.invalid(node, format!("must be between {low} and {high}, inclusive"));
         }
-        Constraint::Min(low) if value < low => {
+        FieldConstraint::Min(low) if value < low => {
             validator.invalid(node, format!("must be greater than or equal to {low}"))
         }
         _ => {}
@@ -235,17 +245,17 @@ fn quantity<'t>(validator: &mut Validator<'t>, node: Node<'t>, least: Ordering) 
     }
 }
 
-fn int_or_percent<'t>(validator: &mut Validator<'t>, node: Node<'t>, constraint: Constraint) {
+fn int_or_percent<'t>(validator: &mut Validator<'t>, node: Node<'t>, constraint: FieldConstraint) {
     match (node.scalar(), constraint) {
-        (Scalar::Int(value), Constraint::IntOrPercent) if value < 0 => {
+        (Scalar::Int(value), FieldConstraint::IntOrPercent) if value < 0 => {
             validator.invalid(node, "must be greater than or equal to 0")
         }
         (Scalar::Str(text), _) => match (percent(&text), constraint) {
-            (None, Constraint::IntOrPercent) => validator.invalid(
+            (None, FieldConstraint::IntOrPercent) => validator.invalid(
                 node,
                 "a valid percent string must be a numeric string followed by an ending '%'",
             ),
-            (Some(value), Constraint::AtMostAll) if value > 100 => {
+            (Some(value), FieldConstraint::AtMostAll) if value > 100 => {
                 validator.invalid(node, "must not be greater than 100%")
             }
             _ => {}
@@ -261,33 +271,40 @@ pub(super) fn percent(text: &str) -> Option<i64> {
     is_number.then(|| digits.parse().unwrap_or(i64::MAX))
 }
 
-fn text<'t>(validator: &mut Validator<'t>, node: Node<'t>, text: &str, constraint: Constraint) {
+fn text<'t>(
+    validator: &mut Validator<'t>,
+    node: Node<'t>,
+    text: &str,
+    constraint: FieldConstraint,
+) {
     let goes_up = || text.split('/').any(|part| part == "..");
     let error = match constraint {
-        Constraint::Is(grammar) => {
+        FieldConstraint::Is(grammar) => {
             if let Some(error) = grammar.fault(text) {
                 validator.invalid(node, error);
             }
             return;
         }
-        Constraint::OneOf(words) if !words.contains(&text) => {
+        FieldConstraint::OneOf(words) if !words.contains(&text) => {
             return validator.unsupported(node, words);
         }
-        Constraint::MaxLength(most) if text.len() as i64 > most => {
+        FieldConstraint::MaxLength(most) if text.len() as i64 > most => {
             return validator.invalid(node, format!("may not be more than {most} bytes"));
         }
-        Constraint::Relative | Constraint::NonReserved if text.starts_with('/') => {
+        FieldConstraint::Relative | FieldConstraint::NonReserved if text.starts_with('/') => {
             "must be a relative path"
         }
-        Constraint::Relative | Constraint::NonReserved | Constraint::NoBacksteps if goes_up() => {
+        FieldConstraint::Relative | FieldConstraint::NonReserved | FieldConstraint::NoBacksteps
+            if goes_up() =>
+        {
             "must not contain '..'"
         }
-        Constraint::NonReserved if text.starts_with("..") => "must not start with '..'",
-        Constraint::Absolute if !text.starts_with('/') => "must be an absolute path",
-        Constraint::Ip if ip::parse(text).is_none() => {
+        FieldConstraint::NonReserved if text.starts_with("..") => "must not start with '..'",
+        FieldConstraint::Absolute if !text.starts_with('/') => "must be an absolute path",
+        FieldConstraint::Ip if ip::parse(text).is_none() => {
             "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)"
         }
-        Constraint::Network if ip::parse_network(text).is_none() => {
+        FieldConstraint::Network if ip::parse_network(text).is_none() => {
             "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)"
         }
         _ => return,

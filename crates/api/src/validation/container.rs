@@ -24,7 +24,7 @@ pub(super) struct Pod<'t> {
 
 /// The list that a container is in.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Role {
+pub(super) enum ContainerList {
     Regular,
     Init,
     Ephemeral,
@@ -59,7 +59,7 @@ pub(super) fn container<'t>(validator: &mut Validator<'t>, container: Node<'t>) 
 pub(super) fn in_pod<'t>(
     validator: &mut Validator<'t>,
     container: Node<'t>,
-    role: Role,
+    role: ContainerList,
     pod: &Pod<'t>,
 ) {
     mounts(validator, container, pod);
@@ -70,14 +70,14 @@ pub(super) fn in_pod<'t>(
     }
     if text(container, "restartPolicy").is_empty()
         && let Some(policy) = container.get("restartPolicy")
-        && role == Role::Init
+        && role == ContainerList::Init
     {
         validator.unsupported(policy, &["Always"]);
     }
     let is_sidecar = known(container, "restartPolicy").is_none_or(|policy| policy == "Always");
-    if role == Role::Ephemeral {
+    if role == ContainerList::Ephemeral {
         ephemeral(validator, container, pod);
-    } else if role == Role::Init && !is_sidecar {
+    } else if role == ContainerList::Init && !is_sidecar {
         for field in [
             "lifecycle",
             "livenessProbe",

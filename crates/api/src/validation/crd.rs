@@ -7,7 +7,7 @@ use seaworthy_yaml::Node;
 use super::admission::{url, url_path};
 use super::read::{has, list, text};
 use super::structural;
-use super::validator::{Hook, Topic, Validator};
+use super::validator::{ErrorTopic, Hook, Validator};
 use crate::custom::uncompiled;
 
 /// Returns the validation function for a definition of this group.
@@ -35,12 +35,12 @@ fn resource<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
         .unwrap_or_default();
     let wanted = format!("{plural}.{group}");
     if let Some(name) = metadata.get("name").filter(|name| name.text() != wanted) {
-        validator.topic = Topic::Name;
+        validator.topic = ErrorTopic::Name;
         validator.invalid(
             name,
             format!("must be spec.names.plural+\".\"+spec.group: `{wanted}`"),
         );
-        validator.topic = Topic::Field;
+        validator.topic = ErrorTopic::Field;
     }
     if ["k8s.io", "kubernetes.io"].iter().any(|own| {
         group

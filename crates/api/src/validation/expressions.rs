@@ -1,7 +1,7 @@
 //! Expressions that the API server must be able to compile: those of admission policies, of webhooks and of device selectors.
 
 use seaworthy_base::value::placeholder;
-use seaworthy_cel::{CompileError, Expression, Scope, Shapes, Type};
+use seaworthy_cel::{CelType, CompileError, Expression, Shapes, TypeScope};
 use seaworthy_yaml::Node;
 
 use super::read::{has, list, text};
@@ -17,19 +17,24 @@ pub(super) fn policy<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
         scope.variable(validator, variable);
     }
     for validation in list(spec, "validations") {
-        scope.expression(validator, validation, "expression", &[Type::Bool]);
+        scope.expression(validator, validation, "expression", &[CelType::Bool]);
         let without_authorizer = Admission {
             has_authorizer: false,
             ..scope.clone()
         };
-        without_authorizer.expression(validator, validation, "messageExpression", &[Type::String]);
+        without_authorizer.expression(
+            validator,
+            validation,
+            "messageExpression",
+            &[CelType::String],
+        );
     }
     for annotation in list(spec, "auditAnnotations") {
         scope.expression(
             validator,
             annotation,
             "valueExpression",
-            &[Type::String, Type::Null],
+            &[CelType::String, CelType::Null],
         );
     }
 }
@@ -38,7 +43,7 @@ pub(super) fn policy<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
 pub(super) fn conditions<'t>(validator: &mut Validator<'t>, owner: Node<'t>, has_params: bool) {
     let scope = Admission::new(has_params);
     for condition in list(owner, "matchConditions") {
-        scope.expression(validator, condition, "expression", &[Type::Bool]);
+        scope.expression(validator, condition, "expression", &[CelType::Bool]);
     }
 }
 
@@ -50,7 +55,7 @@ pub(super) fn selector<'t>(validator: &mut Validator<'t>, selector: Node<'t>) {
         return;
     };
     match compiled(&known.shapes, &device, validator.minor, written) {
-        Some(Ok(Type::Bool | Type::Dyn)) | None => {}
+        Some(Ok(CelType::Bool | CelType::Dyn)) | None => {}
         Some(Ok(of)) => validator.invalid(
             written,
             format!("must evaluate to bool or the unknown type, not {of}"),
@@ -67,7 +72,7 @@ struct Admission {
     /// Whether the policy has variables of its own.
     has_own: bool,
     /// The policy variables compiled so far.
-    own: Vec<(String, Type)>,
+    own: Vec<(String, CelType)>,
     /// Whether that list is complete.
     is_closed: bool,
 }
@@ -101,13 +106,14 @@ impl Admission {
         validator: &mut Validator<'t>,
         owner: Node<'t>,
         field: &str,
-        wanted: &[Type],
+        wanted: &[CelType],
     ) {
         let Some(written) = expression_field(validator, owner, field) else {
             return;
         };
-        let is =
-            |of: &Type, wanted: &Type| std::mem::discriminant(of) == std::mem::discriminant(wanted);
+        let is = |of: &CelType, wanted: &CelType| {
+            std::mem::discriminant(of) == std::mem::discriminant(wanted)
+        };
         match self.compiled(validator.minor, written) {
             Some(Ok(of)) if !wanted.iter().any(|wanted| is(&of, wanted)) => {
                 let words = match wanted {
@@ -122,26 +128,26 @@ impl Admission {
     }
 
     /// Returns the type of an expression or its compile error; `None` if it is unsupported.
-    fn compiled(&self, minor: u8, written: Node<'_>) -> Option<Result<Type, String>> {
+    fn compiled(&self, minor: u8, written: Node<'_>) -> Option<Result<CelType, String>> {
         // An empty expression is reported as missing.
         if written.text().trim().is_empty() {
             return None;
         }
         let known = variables();
         let mut names = vec![
-            ("object", Type::Dyn),
-            ("oldObject", Type::Dyn),
+            ("object", CelType::Dyn),
+            ("oldObject", CelType::Dyn),
             ("request", known.type_of("kubernetes.AdmissionRequest")),
             ("namespaceObject", known.type_of("kubernetes.Namespace")),
         ];
         if self.has_params {
-            names.push(("params", Type::Dyn));
+            names.push(("params", CelType::Dyn));
         }
         if self.has_authorizer {
             let authorizer = "kubernetes.authorization.Authorizer";
-            names.push(("authorizer", Type::Opaque(authorizer)));
+            names.push(("authorizer", CelType::Opaque(authorizer)));
             let check = "kubernetes.authorization.ResourceCheck";
-            names.push(("authorizer.requestResource", Type::Opaque(check)));
+            names.push(("authorizer.requestResource", CelType::Opaque(check)));
         }
         let own: Vec<_> = self
             .own
@@ -154,7 +160,7 @@ impl Admission {
             let rest = if self.is_closed {
                 known.type_of("variables")
             } else {
-                Type::Dyn
+                CelType::Dyn
             };
             names.push(("variables", rest));
         }
@@ -179,16 +185,16 @@ fn expression_field<'t>(
 /// Returns the type of an expression or its compile error; `None` if it is unsupported.
 fn compiled(
     shapes: &Shapes,
-    variables: &[(&str, Type)],
+    variables: &[(&str, CelType)],
     minor: u8,
     written: Node<'_>,
-) -> Option<Result<Type, String>> {
+) -> Option<Result<CelType, String>> {
     let text = written.as_str()?;
-    if placeholder::is_unknown(&text) {
+    if placeholder::is_placeholder(&text) {
         return None;
     }
     // The API server allows only the features of the previous version, so that it can be rolled back.
-    let scope = Scope {
+    let scope = TypeScope {
         shapes,
         variables,
         minor: minor.saturating_sub(1),

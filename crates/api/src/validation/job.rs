@@ -6,7 +6,7 @@ use seaworthy_yaml::Node;
 
 use super::meta;
 use super::read::{has, list, text};
-use super::validator::{Topic, Validator};
+use super::validator::{ErrorTopic, Validator};
 
 /// `ValidateJob`. Its name becomes a label of its pods.
 pub(super) fn job<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
@@ -19,7 +19,7 @@ pub(super) fn job<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     };
     let completions = spec.int_at("completions").unwrap_or(0);
     let text = name.text();
-    validator.topic = Topic::Name;
+    validator.topic = ErrorTopic::Name;
     if text.len() > 63 && !spec.is_true("manualSelector") {
         validator.invalid(
             name,
@@ -34,7 +34,7 @@ pub(super) fn job<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
             );
         }
     }
-    validator.topic = Topic::Field;
+    validator.topic = ErrorTopic::Field;
 }
 
 /// The API server generates the selector unless `manualSelector` is set.
@@ -287,15 +287,15 @@ pub(super) fn cron_job<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     if let Some(name) = root.at("/metadata/name")
         && name.text().len() > 52
     {
-        validator.topic = Topic::Name;
+        validator.topic = ErrorTopic::Name;
         validator.invalid(name, "must be no more than 52 characters");
-        validator.topic = Topic::Field;
+        validator.topic = ErrorTopic::Field;
     }
 }
 
 /// `validateCronJobSpec`.
 pub(super) fn cron_job_spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
-    validator.topic = Topic::Schedule;
+    validator.topic = ErrorTopic::Schedule;
     match spec.non_empty("schedule") {
         None => validator.required(spec, "schedule", ""),
         Some(schedule) => {
@@ -305,7 +305,9 @@ pub(super) fn cron_job_spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
         }
     }
     if let Some(zone) = spec.get("timeZone")
-        && let Some(text) = zone.as_str().filter(|text| !placeholder::is_unknown(text))
+        && let Some(text) = zone
+            .as_str()
+            .filter(|text| !placeholder::is_placeholder(text))
     {
         if text.is_empty() {
             validator.invalid(zone, "timeZone must be nil or non-empty string");
@@ -315,5 +317,5 @@ pub(super) fn cron_job_spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
             validator.invalid(zone, format!("unknown time zone {text}"));
         }
     }
-    validator.topic = Topic::Field;
+    validator.topic = ErrorTopic::Field;
 }

@@ -7,7 +7,7 @@ use seaworthy_yaml::{Kind, Node};
 
 use super::constraint::grammar_of_names;
 use super::read::{entries, is_filled, list, map, text};
-use super::validator::{Topic, Validator};
+use super::validator::{ErrorTopic, Validator};
 use crate::Scope;
 
 /// Review kinds are not stored, so they need no name.
@@ -38,9 +38,9 @@ pub(super) fn object(validator: &mut Validator<'_>, scope: Scope) {
     let root = validator.root;
     let Some(metadata) = root.get("metadata") else {
         if is_needed {
-            validator.topic = Topic::Name;
+            validator.topic = ErrorTopic::Name;
             validator.required(root, "metadata", "name or generateName is required");
-            validator.topic = Topic::Field;
+            validator.topic = ErrorTopic::Field;
         }
         return;
     };
@@ -109,10 +109,10 @@ pub(super) fn custom(validator: &mut Validator<'_>, group: &str) {
 }
 
 fn name<'t>(validator: &mut Validator<'t>, metadata: Node<'t>, grammar: Grammar, is_needed: bool) {
-    validator.topic = Topic::Name;
+    validator.topic = ErrorTopic::Name;
     if let Some(prefix) = metadata.get("generateName")
         && let Some(text) = prefix.as_str().filter(|text| !text.is_empty())
-        && let Some(why) = grammar.fault(&of_prefix(&text))
+        && let Some(why) = grammar.fault(&mask_trailing_dash(&text))
     {
         validator.invalid(prefix, why);
     }
@@ -127,11 +127,11 @@ fn name<'t>(validator: &mut Validator<'t>, metadata: Node<'t>, grammar: Grammar,
         }
         None => {}
     }
-    validator.topic = Topic::Field;
+    validator.topic = ErrorTopic::Field;
 }
 
 /// Turns a prefix into a name: `maskTrailingDash` of apimachinery.
-fn of_prefix(text: &str) -> Cow<'_, str> {
+fn mask_trailing_dash(text: &str) -> Cow<'_, str> {
     match text.strip_suffix('-') {
         Some(rest) if !rest.is_empty() => {
             let mut name: String = rest.chars().collect();
@@ -187,7 +187,7 @@ fn common<'t>(validator: &mut Validator<'t>, metadata: Node<'t>) {
 
 /// Validates annotation keys and their total size.
 pub(super) fn annotations<'t>(validator: &mut Validator<'t>, metadata: Node<'t>) {
-    let outer = std::mem::replace(&mut validator.topic, Topic::Label);
+    let outer = std::mem::replace(&mut validator.topic, ErrorTopic::Label);
     let mut size = 0;
     for (key, value) in map(metadata, "annotations") {
         if let Some(why) = Grammar::Qualified.fault(&key.to_lowercase()) {
@@ -209,7 +209,7 @@ pub(super) fn annotations<'t>(validator: &mut Validator<'t>, metadata: Node<'t>)
 impl<'t> Validator<'t> {
     /// Keys and values of labels, or of a selector that names them.
     pub(super) fn labels(&mut self, labels: Node<'t>) {
-        let outer = std::mem::replace(&mut self.topic, Topic::Label);
+        let outer = std::mem::replace(&mut self.topic, ErrorTopic::Label);
         for value in entries(labels) {
             if let Some(why) = value
                 .key_text()
@@ -229,7 +229,7 @@ impl<'t> Validator<'t> {
 
 /// A `LabelSelector`.
 pub(super) fn selector<'t>(validator: &mut Validator<'t>, node: Node<'t>) {
-    let outer = std::mem::replace(&mut validator.topic, Topic::Label);
+    let outer = std::mem::replace(&mut validator.topic, ErrorTopic::Label);
     if let Some(labels) = node.get("matchLabels") {
         validator.labels(labels);
     }
@@ -290,7 +290,7 @@ fn operator<'t>(validator: &mut Validator<'t>, requirement: Node<'t>) {
 /// Returns whether the selector matches the labels of `metadata`; `None` if that is unknown.
 pub(super) fn selects<'t>(selector: Node<'t>, metadata: Option<Node<'t>>) -> Option<bool> {
     let label = |key: &str| metadata.and_then(|metadata| metadata.get("labels")?.get_written(key));
-    let is_unknown = |text: &str| seaworthy_base::value::placeholder::is_unknown(text);
+    let is_unknown = |text: &str| seaworthy_base::value::placeholder::is_placeholder(text);
     let labels = metadata.and_then(|metadata| metadata.get("labels"));
     if labels.is_some_and(|labels| {
         labels.kind() != Kind::Mapping

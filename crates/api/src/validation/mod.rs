@@ -37,7 +37,7 @@ use super::custom::{OperatorKind, group_of};
 use super::plain::ComplexSchemas;
 use super::{Definition, Scope, ServedKind, Type};
 use validator::Validator;
-pub use validator::{FieldErrorKind, Invalid, Place, Topic};
+pub use validator::{ErrorPlace, ErrorTopic, FieldErrorKind, Invalid};
 
 /// Returns the validation errors of a built-in kind, in traversal order.
 pub(super) fn refusals<'t>(
@@ -58,7 +58,7 @@ pub(super) fn refusals<'t>(
 }
 
 /// Returns the validation errors in the metadata of a custom resource.
-pub(super) fn of_custom<'t>(root: Node<'t>, api_version: &str) -> Vec<Invalid<'t>> {
+pub(super) fn custom_metadata_errors<'t>(root: Node<'t>, api_version: &str) -> Vec<Invalid<'t>> {
     if !is_custom(api_version) {
         return Vec::new();
     }

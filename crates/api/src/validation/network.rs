@@ -34,7 +34,7 @@ fn ingress<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
         map(metadata, "annotations").find(|(key, _)| key == "kubernetes.io/ingress.class");
     if let (Some(class), Some((_, value))) = (class, annotation)
         && class.text() != value.text()
-        && !seaworthy_base::value::placeholder::is_unknown(&class.text())
+        && !seaworthy_base::value::placeholder::is_placeholder(&class.text())
     {
         validator.invalid(
             value,
@@ -277,7 +277,7 @@ fn address<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
         return;
     };
     let text = name.text();
-    validator.topic = super::Topic::Name;
+    validator.topic = super::ErrorTopic::Name;
     match ip::parse(&text) {
         None => validator.invalid(
             name,
@@ -288,7 +288,7 @@ fn address<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
         }
         Some(_) => {}
     }
-    validator.topic = super::Topic::Field;
+    validator.topic = super::ErrorTopic::Field;
 }
 
 fn service_networks<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {

@@ -5,7 +5,7 @@ use seaworthy_base::value::Grammar;
 use seaworthy_yaml::Node;
 
 use super::container::{
-    Pod, Role, {self},
+    ContainerList, Pod, {self},
 };
 use super::read::{is_filled, known, list, map, text};
 use super::validator::Validator;
@@ -135,17 +135,17 @@ pub(super) fn spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
 fn containers<'t>(validator: &mut Validator<'t>, pod: &Pod<'t>) {
     let mut names = FxHashSet::default();
     for (field, role) in [
-        ("containers", Role::Regular),
-        ("initContainers", Role::Init),
-        ("ephemeralContainers", Role::Ephemeral),
+        ("containers", ContainerList::Regular),
+        ("initContainers", ContainerList::Init),
+        ("ephemeralContainers", ContainerList::Ephemeral),
     ] {
         let mut host_ports = FxHashSet::default();
         for container in list(pod.spec, field) {
             container::in_pod(validator, container, role, pod);
-            if role != Role::Ephemeral {
+            if role != ContainerList::Ephemeral {
                 container::host_ports(validator, container, &mut host_ports);
             }
-            if role == Role::Init {
+            if role == ContainerList::Init {
                 host_ports.clear();
             }
             if let Some(name) = container.non_empty("name")

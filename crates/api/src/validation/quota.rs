@@ -78,16 +78,16 @@ fn limit<'t>(validator: &mut Validator<'t>, item: Node<'t>, kind: &str) {
     let mut names: Vec<_> = names.into_iter().collect();
     names.sort_unstable();
     for name in names {
-        of_resource(validator, item, kind, &name);
+        check_resource_order(validator, item, kind, &name);
     }
 }
 
 /// A quantity and its node. A default has the node that it was derived from.
-type Amount<'t> = Option<(Quantity, Node<'t>)>;
+type QuantityAt<'t> = Option<(Quantity, Node<'t>)>;
 
 /// Checks the order of one resource's quantities, after the defaults of `SetDefaults_LimitRangeItem`.
-fn of_resource<'t>(validator: &mut Validator<'t>, item: Node<'t>, kind: &str, name: &str) {
-    let written = |side: &str| -> Amount<'t> {
+fn check_resource_order<'t>(validator: &mut Validator<'t>, item: Node<'t>, kind: &str, name: &str) {
+    let written = |side: &str| -> QuantityAt<'t> {
         let (_, value) = map(item, side).find(|(key, _)| *key == name)?;
         Some((amount(value)?, value))
     };
@@ -105,13 +105,14 @@ fn of_resource<'t>(validator: &mut Validator<'t>, item: Node<'t>, kind: &str, na
         "Pod" => {}
         _ => (default, request) = (written("default"), written("defaultRequest")),
     }
-    let mut above = |low: Amount<'t>, high: Amount<'t>, place: Amount<'t>, why: &'static str| {
-        if let (Some((low, _)), Some((high, _)), Some((_, node))) = (low, high, place)
-            && low > high
-        {
-            validator.invalid(node, why);
-        }
-    };
+    let mut above =
+        |low: QuantityAt<'t>, high: QuantityAt<'t>, place: QuantityAt<'t>, why: &'static str| {
+            if let (Some((low, _)), Some((high, _)), Some((_, node))) = (low, high, place)
+                && low > high
+            {
+                validator.invalid(node, why);
+            }
+        };
     above(least, most, least, "min value is greater than max value");
     above(
         least,
@@ -259,7 +260,7 @@ fn selector<'t>(validator: &mut Validator<'t>, spec: Node<'t>, requirement: Node
         text(requirement, "operator"),
         text(requirement, "scopeName"),
     );
-    if placeholder::is_unknown(&operator) {
+    if placeholder::is_placeholder(&operator) {
         return;
     }
     let place = requirement.get("operator").unwrap_or(requirement);

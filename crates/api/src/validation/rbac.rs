@@ -93,7 +93,7 @@ fn subject<'t>(validator: &mut Validator<'t>, subject: Node<'t>) {
         validator.required(subject, "name", "");
     }
     let kind = text(subject, "kind");
-    if placeholder::is_unknown(&kind) {
+    if placeholder::is_placeholder(&kind) {
         return;
     }
     match &*kind {

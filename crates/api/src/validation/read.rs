@@ -13,7 +13,7 @@ pub(super) fn text<'t>(node: Node<'t>, field: &str) -> Cow<'t, str> {
 /// Returns the text of a field; `None` for a placeholder.
 pub(super) fn known<'t>(node: Node<'t>, field: &str) -> Option<Cow<'t, str>> {
     let text = text(node, field);
-    (!placeholder::is_unknown(&text)).then_some(text)
+    (!placeholder::is_placeholder(&text)).then_some(text)
 }
 
 /// Returns whether a field is set.

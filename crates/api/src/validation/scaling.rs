@@ -74,7 +74,7 @@ fn names_group<'t>(validator: &mut Validator<'t>, reference: Node<'t>) {
     let version = text(reference, "apiVersion");
     let is_core = text(reference, "kind") == "ReplicationController";
     let group = version.split_once('/').map_or("", |(group, _)| group);
-    if group.is_empty() && !placeholder::is_unknown(&version) && !is_core {
+    if group.is_empty() && !placeholder::is_placeholder(&version) && !is_core {
         match reference.get("apiVersion") {
             Some(version) => validator.invalid(version, "apiVersion must specify API group"),
             None => {
@@ -95,7 +95,7 @@ const METRICS: &[(&str, &str)] = &[
 
 fn metric<'t>(validator: &mut Validator<'t>, metric: Node<'t>) {
     let kind = text(metric, "type");
-    if placeholder::is_unknown(&kind) {
+    if placeholder::is_placeholder(&kind) {
         return;
     }
     let Some((_, own)) = METRICS.iter().find(|(name, _)| *name == kind) else {

@@ -86,7 +86,7 @@ pub(super) fn spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
             );
         }
     }
-    of_balancer(validator, spec, kind);
+    check_load_balancer(validator, spec, kind);
     traffic(validator, spec, kind);
     affinity(validator, spec);
 }
@@ -221,7 +221,7 @@ fn cluster_ips<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     }
 }
 
-fn of_balancer<'t>(validator: &mut Validator<'t>, spec: Node<'t>, kind: &str) {
+fn check_load_balancer<'t>(validator: &mut Validator<'t>, spec: Node<'t>, kind: &str) {
     let is_balancer = kind == "LoadBalancer";
     for network in list(spec, "loadBalancerSourceRanges") {
         if ip::parse_network(network.text().trim()).is_none() {

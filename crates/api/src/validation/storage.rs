@@ -371,7 +371,7 @@ pub(super) fn secret<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     // Placeholders might become any key.
     let is_open = map(root, "data")
         .chain(map(root, "stringData"))
-        .any(|(key, value)| placeholder::is_unknown(&key) || key == "<<" && value.is_null());
+        .any(|(key, value)| placeholder::is_placeholder(&key) || key == "<<" && value.is_null());
     if is_open {
         return;
     }

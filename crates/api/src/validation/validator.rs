@@ -12,18 +12,18 @@ use crate::plain::ComplexSchemas;
 #[derive(Debug)]
 pub struct Invalid<'t> {
     /// The location of the error.
-    pub place: Place<'t>,
+    pub place: ErrorPlace<'t>,
     /// The type of error, with the API server's message.
     pub error: FieldErrorKind,
     /// The topic, which selects the rule that reports it.
-    pub topic: Topic,
+    pub topic: ErrorTopic,
     /// Whether the error is a consequence of another reported error.
     pub follows: bool,
 }
 
 /// The location of a validation error.
 #[derive(Clone, Debug)]
-pub enum Place<'t> {
+pub enum ErrorPlace<'t> {
     /// The key that leads to the node, or the node as a whole.
     Key(Node<'t>),
     /// The value.
@@ -32,7 +32,7 @@ pub enum Place<'t> {
     Missing(Node<'t>, Cow<'static, str>),
 }
 
-impl<'t> Place<'t> {
+impl<'t> ErrorPlace<'t> {
     /// Returns the invalid node, or the parent of a missing field.
     #[must_use]
     pub fn node(&self) -> Node<'t> {
@@ -61,7 +61,7 @@ pub enum FieldErrorKind {
 
 /// The topic of a validation error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Topic {
+pub enum ErrorTopic {
     /// The name of the object.
     Name,
     /// A label, an annotation's key, or a selector.
@@ -83,7 +83,7 @@ pub(super) struct Validator<'t> {
     /// The minor version of Kubernetes.
     pub(super) minor: u8,
     /// The topic of new errors.
-    pub(super) topic: Topic,
+    pub(super) topic: ErrorTopic,
     pub(super) found: Vec<Invalid<'t>>,
     /// The non-trivial schemas of a CRD.
     pub(super) others: ComplexSchemas<'t>,
@@ -105,7 +105,7 @@ impl<'t> Validator<'t> {
             group,
             kind,
             minor,
-            topic: Topic::Field,
+            topic: ErrorTopic::Field,
             found: Vec::new(),
             others: ComplexSchemas::default(),
             pods: Vec::new(),
@@ -130,25 +130,25 @@ impl<'t> Validator<'t> {
     ) {
         let field = field.into();
         let place = match parent.get(&field) {
-            Some(value) => Place::Value(value),
-            None => Place::Missing(parent, field),
+            Some(value) => ErrorPlace::Value(value),
+            None => ErrorPlace::Missing(parent, field),
         };
         self.report(place, FieldErrorKind::Required(why.into()));
     }
 
     /// Reports an invalid value.
     pub(super) fn invalid(&mut self, node: Node<'t>, why: impl Into<Cow<'static, str>>) {
-        self.report(Place::Value(node), FieldErrorKind::Invalid(why.into()));
+        self.report(ErrorPlace::Value(node), FieldErrorKind::Invalid(why.into()));
     }
 
     /// Reports an invalid key.
     pub(super) fn invalid_key(&mut self, value: Node<'t>, why: impl Into<Cow<'static, str>>) {
-        self.report(Place::Key(value), FieldErrorKind::Invalid(why.into()));
+        self.report(ErrorPlace::Key(value), FieldErrorKind::Invalid(why.into()));
     }
 
     /// Reports a forbidden field.
     pub(super) fn forbidden(&mut self, node: Node<'t>, why: impl Into<Cow<'static, str>>) {
-        self.report(Place::Key(node), FieldErrorKind::Forbidden(why.into()));
+        self.report(ErrorPlace::Key(node), FieldErrorKind::Forbidden(why.into()));
     }
 
     /// Reports a field as forbidden if it is set.
@@ -165,20 +165,23 @@ impl<'t> Validator<'t> {
 
     /// Reports a duplicate value.
     pub(super) fn duplicate(&mut self, node: Node<'t>) {
-        self.report(Place::Value(node), FieldErrorKind::Duplicate);
+        self.report(ErrorPlace::Value(node), FieldErrorKind::Duplicate);
     }
 
     /// Reports a value that is not in `supported`.
     pub(super) fn unsupported(&mut self, node: Node<'t>, supported: &[&str]) {
         self.report(
-            Place::Value(node),
-            FieldErrorKind::Unsupported(words(supported)),
+            ErrorPlace::Value(node),
+            FieldErrorKind::Unsupported(quoted_list(supported)),
         );
     }
 
     /// Reports a reference that does not resolve.
     pub(super) fn not_found(&mut self, node: Node<'t>, why: impl Into<Cow<'static, str>>) {
-        self.report(Place::Value(node), FieldErrorKind::NotFound(why.into()));
+        self.report(
+            ErrorPlace::Value(node),
+            FieldErrorKind::NotFound(why.into()),
+        );
     }
 
     /// Reports a field that is empty or does not follow the grammar.
@@ -198,25 +201,25 @@ impl<'t> Validator<'t> {
         match parent.get(field) {
             Some(node) if !supported.contains(&&*node.text()) => self.unsupported(node, supported),
             Some(_) => {}
-            None => self.required(parent, field, format!("one of {}", words(supported))),
+            None => self.required(parent, field, format!("one of {}", quoted_list(supported))),
         }
     }
 
     /// Records an error, unless the location already has one or the value is a placeholder.
-    pub(super) fn report(&mut self, place: Place<'t>, error: FieldErrorKind) {
+    pub(super) fn report(&mut self, place: ErrorPlace<'t>, error: FieldErrorKind) {
         let node = place.node();
         let field = match &place {
-            Place::Key(_) | Place::Value(_) => Cow::Borrowed(""),
-            Place::Missing(_, field) => field.clone(),
+            ErrorPlace::Key(_) | ErrorPlace::Value(_) => Cow::Borrowed(""),
+            ErrorPlace::Missing(_, field) => field.clone(),
         };
         // `0 3 * * SUNDAY` is an invalid schedule, not a placeholder.
-        let is_schedule = self.topic == Topic::Schedule && node.text().contains([' ', '/']);
+        let is_schedule = self.topic == ErrorTopic::Schedule && node.text().contains([' ', '/']);
         let waits = match error {
-            FieldErrorKind::Invalid(_) if !is_schedule => placeholder::is_blank,
-            _ => placeholder::is_unknown,
+            FieldErrorKind::Invalid(_) if !is_schedule => placeholder::looks_like_placeholder,
+            _ => placeholder::is_placeholder,
         };
         let is_unknown = match place {
-            Place::Key(node) => node.key_text().is_some_and(|key| waits(&key)),
+            ErrorPlace::Key(node) => node.key_text().is_some_and(|key| waits(&key)),
             _ => false,
         };
         if is_unknown || node.kind() == Kind::Scalar && waits(&node.text()) {
@@ -234,7 +237,7 @@ impl<'t> Validator<'t> {
 }
 
 /// `` `a`, `b` ``.
-pub(super) fn words(words: &[&str]) -> String {
+pub(super) fn quoted_list(words: &[&str]) -> String {
     let words = words.iter().filter(|word| !word.is_empty());
     words
         .map(|word| format!("`{word}`"))

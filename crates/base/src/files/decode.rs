@@ -1,7 +1,7 @@
 //! Decodes bytes to text. Kubernetes reads UTF-8, and UTF-16 with a byte order mark.
 
 use super::lines::Lines;
-use super::{Fault, InvalidBytes, ReadError};
+use super::{InvalidBytes, ReadError, ReadErrorKind};
 use crate::span::Span;
 
 /// How many bytes are searched for a NUL, as in Git.
@@ -14,7 +14,7 @@ const BINARY_PROBE: usize = 8000;
 pub fn decode(bytes: Vec<u8>) -> Result<String, ReadError> {
     if bytes.starts_with(b"\0GITCRYPT") {
         return Err(ReadError {
-            fault: Fault::Encrypted,
+            fault: ReadErrorKind::Encrypted,
             ..ReadError::input("is encrypted with git-crypt")
         });
     }

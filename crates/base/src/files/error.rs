@@ -11,14 +11,14 @@ pub struct ReadError {
     /// The fix to suggest.
     pub help: Option<String>,
     /// The kind of cause.
-    pub fault: Fault,
+    pub fault: ReadErrorKind,
     /// The first invalid bytes, if they are known.
     pub spot: Option<Box<InvalidBytes>>,
 }
 
 /// The kind of cause of a read error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Fault {
+pub enum ReadErrorKind {
     /// It is not a text file.
     Input,
     /// The operating system refused to read it.
@@ -46,7 +46,7 @@ impl ReadError {
         Self {
             message: message.into(),
             help: None,
-            fault: Fault::Input,
+            fault: ReadErrorKind::Input,
             spot: None,
         }
     }

@@ -8,7 +8,7 @@ mod memory;
 mod project_files;
 
 pub use decode::decode;
-pub use error::{Fault, InvalidBytes, ReadError};
+pub use error::{InvalidBytes, ReadError, ReadErrorKind};
 pub use lines::Lines;
 pub use locator::Locator;
 pub use memory::MemoryFiles;

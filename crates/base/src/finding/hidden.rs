@@ -3,7 +3,7 @@
 use std::fmt;
 use std::sync::Arc;
 
-use super::{Class, Concern, ObjectName, ResolvedLocation};
+use super::{Concern, ObjectName, ResolvedLocation, RuleClass};
 
 /// Why a finding does not count, with the evidence. It is written only if `--show` has its [`Reason`].
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -214,7 +214,7 @@ pub struct Facts {
     /// That of its rule.
     pub concern: Concern,
     /// That of its rule.
-    pub class: Option<Class>,
+    pub class: Option<RuleClass>,
     /// That of its file.
     pub purpose: FilePurpose,
     /// How its object gets into a cluster.

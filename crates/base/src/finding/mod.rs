@@ -63,7 +63,7 @@ pub enum Concern {
     #[default]
     Function,
     /// The object works, but is not fit for production.
-    Fitness,
+    Readiness,
     /// The file exposes a secret, which matters even in a sample.
     Disclosure,
 }
@@ -72,7 +72,7 @@ pub enum Concern {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
-pub enum Class {
+pub enum RuleClass {
     /// A build or a rendering fails. A syntax error on the same line replaces the finding.
     Build,
     /// Two objects claim the same thing. Two copies of one object do not count.
@@ -106,7 +106,7 @@ pub enum Applicability {
     Safe,
 }
 
-/// The operation of a [`Change`]. All except `Set` do nothing if there is no value.
+/// The operation of a [`ValueChange`]. All except `Set` do nothing if there is no value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Operation {
     /// Sets the value, and creates the keys above it that are missing.
@@ -125,7 +125,7 @@ pub enum Operation {
 
 /// A change of one value, independent of how the document is formatted.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Change {
+pub struct ValueChange {
     /// The value at which pointers start.
     pub location: Location,
     /// A JSON pointer (RFC 6901). `*` is each item of a list, and `-` is a new item at its end.
@@ -143,9 +143,9 @@ pub struct Edit {
     pub text: String,
 }
 
-/// A fix for a finding. A rule describes it with [`Change`]s, and the report has the [`Edit`]s that make them.
+/// A fix for a finding. A rule describes it with [`ValueChange`]s, and the report has the [`Edit`]s that make them.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fix<E = Change> {
+pub struct Fix<E = ValueChange> {
     /// A description, in the imperative.
     pub title: String,
     /// Whether it can be applied without review.
@@ -349,14 +349,14 @@ pub enum Outcome {
     /// At least one object or node configuration was checked.
     Linted,
     /// The input is empty or not for Kubernetes.
-    Nothing,
+    Empty,
     /// The input could not be checked.
-    NotUnderstood,
+    NotChecked,
 }
 
 /// One input and its outcome.
 #[derive(Clone, Debug)]
-pub struct Entry {
+pub struct FileCoverage {
     /// The path, as in `ResolvedLocation::path`.
     pub path: Arc<str>,
     /// Whether it was checked.
@@ -371,7 +371,7 @@ pub struct Entry {
     pub set: Arc<str>,
 }
 
-impl Entry {
+impl FileCoverage {
     /// Returns the reason with `PATH` instead of the input's path, so that equal reasons can be grouped.
     #[must_use]
     pub fn shared_reason(&self) -> String {
@@ -383,7 +383,7 @@ impl Entry {
 #[derive(Clone, Debug, Default)]
 pub struct Coverage {
     /// Every input, sorted by path.
-    pub entries: Vec<Entry>,
+    pub entries: Vec<FileCoverage>,
 }
 
 impl Coverage {
@@ -396,7 +396,7 @@ impl Coverage {
     /// The number of inputs with this outcome.
     #[must_use]
     pub fn count(&self, outcome: Outcome) -> usize {
-        let same = |entry: &&Entry| entry.outcome == outcome;
+        let same = |entry: &&FileCoverage| entry.outcome == outcome;
         self.entries.iter().filter(same).count()
     }
 }
@@ -404,7 +404,7 @@ impl Coverage {
 /// Inputs that were checked as one set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FileSetInfo {
-    /// As in [`Entry::set`].
+    /// As in [`FileCoverage::set`].
     pub set: Arc<str>,
     /// A sentence that explains why these inputs belong together.
     pub why: String,

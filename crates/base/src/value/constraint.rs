@@ -4,10 +4,10 @@ use super::{SemVer, Version};
 
 /// Alternatives separated by `||`. A version must match all bounds of one alternative.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Constraint(Vec<Vec<Bound>>);
+pub struct Constraint(Vec<Vec<VersionBound>>);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Bound {
+struct VersionBound {
     operator: &'static str,
     version: SemVer,
     /// How many numbers are given. The others are wildcards.
@@ -63,7 +63,7 @@ impl Constraint {
     }
 }
 
-impl Bound {
+impl VersionBound {
     fn matches(&self, version: &SemVer) -> bool {
         let (own, exact) = (self.version.numbers, version.compare(&self.version));
         let shares = |count: usize| version.numbers[..count] == own[..count];
@@ -95,8 +95,8 @@ impl Bound {
 }
 
 /// Bounds separated by spaces or commas. `1.22 - 1.30` is two bounds.
-fn bounds(text: &str) -> Option<Vec<Bound>> {
-    let mut bounds: Vec<Bound> = Vec::new();
+fn bounds(text: &str) -> Option<Vec<VersionBound>> {
+    let mut bounds: Vec<VersionBound> = Vec::new();
     let mut words = text.split(',').flat_map(str::split_whitespace);
     while let Some(mut word) = words.next() {
         if word == "-" {
@@ -117,7 +117,7 @@ fn bounds(text: &str) -> Option<Vec<Bound>> {
         } else {
             given.join(".")
         };
-        bounds.push(Bound {
+        bounds.push(VersionBound {
             operator,
             version: SemVer::parse(&(numbers + suffix))?,
             given: given.len(),
@@ -135,7 +135,7 @@ mod tests {
         let constraint = Constraint::parse(text)?;
         let minors = 0..=40;
         let held: Vec<_> = minors
-            .filter(|&minor| constraint.contains(Version::of_minor(minor)))
+            .filter(|&minor| constraint.contains(Version::from_minor(minor)))
             .collect();
         Some((*held.first()?, *held.last()?, held.len()))
     }

@@ -29,7 +29,7 @@ impl Date {
 
     /// The year, month and day of a day counted from 1970-01-01. Saturates at the year 9999.
     #[must_use]
-    pub fn of_day(day: i64) -> (i64, i64, i64) {
+    pub fn civil_from_days(day: i64) -> (i64, i64, i64) {
         let date = EPOCH.saturating_add(SignedDuration::from_secs(day.saturating_mul(86_400)));
         (date.year().into(), date.month().into(), date.day().into())
     }

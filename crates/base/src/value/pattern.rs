@@ -39,7 +39,7 @@ impl Size {
         let parsed = parse(&from_go_syntax(text)).or_else(|| parse(&with_go_meaning(text)));
         let size = parsed
             .or_else(|| parse(text))
-            .map(|parsed| Self::of_syntax(&parsed));
+            .map(|parsed| Self::from_syntax(&parsed));
         size.unwrap_or(Self::class(1).times(text.len()))
     }
 
@@ -66,11 +66,11 @@ impl Size {
         self.searching(length).saturating_mul(1 + self.groups / 8)
     }
 
-    fn of_syntax(syntax: &Ast) -> Self {
+    fn from_syntax(syntax: &Ast) -> Self {
         let all = |parts: &[Ast]| {
             parts
                 .iter()
-                .map(Self::of_syntax)
+                .map(Self::from_syntax)
                 .fold(Self::default(), Self::and)
         };
         match syntax {
@@ -80,13 +80,13 @@ impl Size {
             Ast::ClassBracketed(class) => Self::class(1 + states_of_class(class)),
             Ast::Concat(parts) => all(&parts.asts),
             Ast::Alternation(parts) => all(&parts.asts),
-            Ast::Group(group) => Self::of_syntax(&group.ast).and(Self {
+            Ast::Group(group) => Self::from_syntax(&group.ast).and(Self {
                 groups: usize::from(group.is_capturing()),
                 ..Self::class(1)
             }),
             Ast::Repetition(repetition) => {
                 use RepetitionRange::{AtLeast, Bounded, Exactly};
-                Self::of_syntax(&repetition.ast).times(match repetition.op.kind {
+                Self::from_syntax(&repetition.ast).times(match repetition.op.kind {
                     RepetitionKind::Range(Exactly(count) | AtLeast(count) | Bounded(_, count)) => {
                         count.max(1) as usize
                     }
@@ -127,19 +127,19 @@ const UNICODE_CLASS: usize = 1000;
 
 /// The states for the characters of a class that are not ASCII.
 fn states_of_class(class: &ast::ClassBracketed) -> usize {
-    fn of_item(item: &ClassSetItem) -> usize {
+    fn item_size(item: &ClassSetItem) -> usize {
         match item {
             ClassSetItem::Literal(literal) if !literal.c.is_ascii() => 2,
             ClassSetItem::Range(range) if !range.end.c.is_ascii() => 10 * ANY_CHARACTER,
             ClassSetItem::Perl(_) => ANY_CHARACTER,
             ClassSetItem::Unicode(_) => UNICODE_CLASS,
             ClassSetItem::Bracketed(inner) => states_of_class(inner),
-            ClassSetItem::Union(union) => union.items.iter().map(of_item).sum(),
+            ClassSetItem::Union(union) => union.items.iter().map(item_size).sum(),
             _ => 0,
         }
     }
     let members = match &class.kind {
-        ClassSet::Item(item) => of_item(item),
+        ClassSet::Item(item) => item_size(item),
         ClassSet::BinaryOp(_) => UNICODE_CLASS,
     };
     members + usize::from(class.negated) * ANY_CHARACTER

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 /// Returns whether the text contains a value that cannot be known from the file: `${VAR}` (Flux, envsubst), `{{ … }}` (templates),
 /// uppercase `$VAR` (envsubst), `<placeholder>`, `ENC[…]` (SOPS), a vault reference (`op://`, `ref+vault://`), or `ko://`.
 #[must_use]
-pub fn is_unknown(text: &str) -> bool {
+pub fn is_placeholder(text: &str) -> bool {
     // Fast path: this function is hot, and most texts contain neither character.
     match memchr::memchr2(b'{', b'<', text.as_bytes()) {
         Some(_) if has_delimiters(text, "${", "}") || has_delimiters(text, "{{", "}}") => {
@@ -25,37 +25,40 @@ pub fn is_unknown(text: &str) -> bool {
     }
 }
 
-/// Like [`is_unknown`], but only for what a program replaces. `<path:…>` is the syntax of the Argo CD Vault Plugin.
+/// Like [`is_placeholder`], but only for what a program replaces. `<path:…>` is the syntax of the Argo CD Vault Plugin.
 #[must_use]
 pub fn is_substituted(text: &str) -> bool {
-    is_unknown(text)
+    is_placeholder(text)
         && (!text.starts_with('<') || text.starts_with("<path:") || text.contains(" | "))
 }
 
-/// Returns whether an invalid value looks like a placeholder. In addition to [`is_unknown`], this matches `$PROJECT`, `$(project)`
+/// Returns whether an invalid value looks like a placeholder. In addition to [`is_placeholder`], this matches `$PROJECT`, `$(project)`
 /// and words such as `PROJECT_ID` anywhere in the text.
 #[must_use]
-pub fn is_blank(text: &str) -> bool {
+pub fn looks_like_placeholder(text: &str) -> bool {
     // Fast path for images and for quantities such as `1.5Gi`.
     let is_short = text.len() < SHORTEST_VARIABLE;
     if text
         .bytes()
         .all(|b| matches!(b, b'a'..=b'z' | b'-'..=b':') || is_short && b.is_ascii_uppercase())
     {
-        return !is_short && is_unknown(text);
+        return !is_short && is_placeholder(text);
     }
     // `CRON_TZ=UTC` is a setting.
     let is_word = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '$' | '=');
     let mut words = text.split(|c| !is_word(c));
-    is_unknown(text) || has_delimiters(text, "$(", ")") || is_braced(text) || words.any(is_variable)
+    is_placeholder(text)
+        || has_delimiters(text, "$(", ")")
+        || is_braced(text)
+        || words.any(is_variable)
 }
 
-/// Like [`is_blank`], for a file that is known to be a template. It also matches `$name`, `%(name)s` and `web-__NAME__`.
+/// Like [`looks_like_placeholder`], for a file that is known to be a template. It also matches `$name`, `%(name)s` and `web-__NAME__`.
 #[must_use]
 pub fn might_be_marker(text: &str) -> bool {
     let text = text.trim_matches(['"', '\'']);
     !text.contains('\n')
-        && (text.contains(['$', '%', '<']) || text.contains("__") || is_blank(text))
+        && (text.contains(['$', '%', '<']) || text.contains("__") || looks_like_placeholder(text))
 }
 
 /// Matches `{Your team}`, but not `{}` or `{"depth": 2}`.
@@ -154,7 +157,7 @@ fn is_marker(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{is_action, is_blank, is_unknown, or_default};
+    use super::{is_action, is_placeholder, looks_like_placeholder, or_default};
 
     #[test]
     fn actions() {
@@ -190,7 +193,7 @@ mod tests {
             "shell-HOSTNAME",
             "<<PROJECT>>",
         ] {
-            assert!(is_blank(text), "{text}");
+            assert!(looks_like_placeholder(text), "{text}");
         }
         for text in [
             "Web",
@@ -204,7 +207,7 @@ mod tests {
             "self.spec == {}",
             "self.spec == {\"depth\": 2}",
         ] {
-            assert!(!is_blank(text), "{text}");
+            assert!(!looks_like_placeholder(text), "{text}");
         }
     }
 
@@ -234,7 +237,7 @@ mod tests {
             "$WEB_HOST",
             "ko://example.com/cmd/web",
         ] {
-            assert!(is_unknown(text), "{text}");
+            assert!(is_placeholder(text), "{text}");
         }
         for text in [
             "1.4.2",
@@ -247,7 +250,7 @@ mod tests {
             "",
             "a__b",
         ] {
-            assert!(!is_unknown(text), "{text}");
+            assert!(!is_placeholder(text), "{text}");
         }
     }
 }

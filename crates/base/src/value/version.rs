@@ -15,7 +15,7 @@ pub struct Version {
 impl Version {
     /// Kubernetes 1.x.
     #[must_use]
-    pub const fn of_minor(minor: u8) -> Self {
+    pub const fn from_minor(minor: u8) -> Self {
         Self {
             major: 1,
             minor: minor as u16,
@@ -119,7 +119,7 @@ mod tests {
     fn upper_bound_is_exclusive() {
         let hold = |bounds: &str, minor| {
             let bounds: Bounds = bounds.parse().expect(bounds);
-            bounds.hold(Version::of_minor(minor))
+            bounds.hold(Version::from_minor(minor))
         };
         assert!(!hold(">=1.30", 29) && hold(">=1.30", 30));
         assert!(hold("<1.30", 29) && !hold("<1.30", 30));

@@ -2,47 +2,47 @@
 
 use crate::read::nanoseconds;
 use crate::time::Time;
-use crate::value::{EvalError, Outcome, Value, error};
+use crate::value::{CelValue, EvalError, EvalResult, error};
 
 /// Evaluates a call, or returns `None` for other functions.
-pub(super) fn call<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcome<'v>> {
+pub(super) fn call<'v>(function: &str, arguments: &[CelValue<'v>]) -> Option<EvalResult<'v>> {
     let [value] = arguments else {
         return None;
     };
     Some(match (function, value) {
         ("dyn", value) => Ok(value.clone()),
-        ("type", value) => Ok(Value::Type(value.type_name())),
-        ("bool", Value::Bool(_))
-        | ("int", Value::Int(_))
-        | ("uint", Value::Uint(_))
-        | ("double", Value::Double(_))
-        | ("string", Value::Text(_))
-        | ("bytes", Value::Bytes(_))
-        | ("timestamp", Value::Timestamp(_))
-        | ("duration", Value::Duration(_)) => Ok(value.clone()),
-        ("bool", Value::Text(text)) => boolean(text),
+        ("type", value) => Ok(CelValue::Type(value.type_name())),
+        ("bool", CelValue::Bool(_))
+        | ("int", CelValue::Int(_))
+        | ("uint", CelValue::Uint(_))
+        | ("double", CelValue::Double(_))
+        | ("string", CelValue::Text(_))
+        | ("bytes", CelValue::Bytes(_))
+        | ("timestamp", CelValue::Timestamp(_))
+        | ("duration", CelValue::Duration(_)) => Ok(value.clone()),
+        ("bool", CelValue::Text(text)) => boolean(text),
         ("int", value) => int(value)?,
         ("uint", value) => uint(value)?,
         ("double", value) => double(value)?,
         ("string", value) => string(value)?,
-        ("bytes", Value::Text(text)) => Ok(Value::Bytes(text.as_bytes().into())),
-        ("timestamp", Value::Int(seconds)) => {
-            let time = Time::of_seconds(*seconds).map(Value::Timestamp);
+        ("bytes", CelValue::Text(text)) => Ok(CelValue::Bytes(text.as_bytes().into())),
+        ("timestamp", CelValue::Int(seconds)) => {
+            let time = Time::from_seconds(*seconds).map(CelValue::Timestamp);
             time.map_or_else(|| error("timestamp overflow"), Ok)
         }
-        ("timestamp", Value::Text(text)) => Time::parse(text)
-            .map(Value::Timestamp)
+        ("timestamp", CelValue::Text(text)) => Time::parse(text)
+            .map(CelValue::Timestamp)
             .map_or_else(|| invalid_time(text), Ok),
-        ("duration", Value::Text(text)) => nanoseconds(text)
-            .map(Value::Duration)
+        ("duration", CelValue::Text(text)) => nanoseconds(text)
+            .map(CelValue::Duration)
             .map_or_else(|| error(format!("time: invalid duration \"{text}\"")), Ok),
-        ("duration", Value::Int(nanoseconds)) => Ok(Value::Duration(*nanoseconds)),
+        ("duration", CelValue::Int(nanoseconds)) => Ok(CelValue::Duration(*nanoseconds)),
         _ => return None,
     })
 }
 
 /// Go accepts more formats than this parser, so text that resembles a timestamp has an unknown result.
-fn invalid_time<'v>(text: &str) -> Outcome<'v> {
+fn invalid_time<'v>(text: &str) -> EvalResult<'v> {
     if text.len() >= 10 && text.contains('T') && text.contains(':') {
         return Err(EvalError::Unknown);
     }
@@ -52,73 +52,73 @@ fn invalid_time<'v>(text: &str) -> Outcome<'v> {
 }
 
 /// `strconv.ParseBool`.
-fn boolean<'v>(text: &str) -> Outcome<'v> {
+fn boolean<'v>(text: &str) -> EvalResult<'v> {
     match text {
-        "1" | "t" | "T" | "true" | "TRUE" | "True" => Ok(Value::Bool(true)),
-        "0" | "f" | "F" | "false" | "FALSE" | "False" => Ok(Value::Bool(false)),
+        "1" | "t" | "T" | "true" | "TRUE" | "True" => Ok(CelValue::Bool(true)),
+        "0" | "f" | "F" | "false" | "FALSE" | "False" => Ok(CelValue::Bool(false)),
         _ => error(format!("type conversion error from '{text}' to 'bool'")),
     }
 }
 
-fn int<'v>(value: &Value<'v>) -> Option<Outcome<'v>> {
+fn int<'v>(value: &CelValue<'v>) -> Option<EvalResult<'v>> {
     let overflow = || error("integer overflow");
     Some(match value {
-        Value::Uint(value) => {
-            i64::try_from(*value).map_or_else(|_| overflow(), |value| Ok(Value::Int(value)))
+        CelValue::Uint(value) => {
+            i64::try_from(*value).map_or_else(|_| overflow(), |value| Ok(CelValue::Int(value)))
         }
-        Value::Double(value)
+        CelValue::Double(value)
             if *value > -9.223_372_036_854_776e18 && *value < 9.223_372_036_854_776e18 =>
         {
-            Ok(Value::Int(*value as i64))
+            Ok(CelValue::Int(*value as i64))
         }
-        Value::Double(_) => overflow(),
-        Value::Text(text) => text.parse().map_or_else(
+        CelValue::Double(_) => overflow(),
+        CelValue::Text(text) => text.parse().map_or_else(
             |_| {
                 error(format!(
                     "strconv.ParseInt: parsing \"{text}\": invalid syntax"
                 ))
             },
-            |value| Ok(Value::Int(value)),
+            |value| Ok(CelValue::Int(value)),
         ),
-        Value::Timestamp(time) => Ok(Value::Int(time.seconds)),
-        Value::Duration(nanoseconds) => Ok(Value::Int(*nanoseconds)),
+        CelValue::Timestamp(time) => Ok(CelValue::Int(time.seconds)),
+        CelValue::Duration(nanoseconds) => Ok(CelValue::Int(*nanoseconds)),
         _ => return None,
     })
 }
 
-fn uint<'v>(value: &Value<'v>) -> Option<Outcome<'v>> {
+fn uint<'v>(value: &CelValue<'v>) -> Option<EvalResult<'v>> {
     let overflow = || error("unsigned integer overflow");
     Some(match value {
-        Value::Int(value) => {
-            u64::try_from(*value).map_or_else(|_| overflow(), |value| Ok(Value::Uint(value)))
+        CelValue::Int(value) => {
+            u64::try_from(*value).map_or_else(|_| overflow(), |value| Ok(CelValue::Uint(value)))
         }
-        Value::Double(value) if *value >= 0.0 && *value < 1.844_674_407_370_955_2e19 => {
-            Ok(Value::Uint(*value as u64))
+        CelValue::Double(value) if *value >= 0.0 && *value < 1.844_674_407_370_955_2e19 => {
+            Ok(CelValue::Uint(*value as u64))
         }
-        Value::Double(_) => overflow(),
-        Value::Text(text) if text.starts_with('+') => Err(EvalError::Unknown),
-        Value::Text(text) => text.parse().map_or_else(
+        CelValue::Double(_) => overflow(),
+        CelValue::Text(text) if text.starts_with('+') => Err(EvalError::Unknown),
+        CelValue::Text(text) => text.parse().map_or_else(
             |_| {
                 error(format!(
                     "strconv.ParseUint: parsing \"{text}\": invalid syntax"
                 ))
             },
-            |value| Ok(Value::Uint(value)),
+            |value| Ok(CelValue::Uint(value)),
         ),
         _ => return None,
     })
 }
 
-fn double<'v>(value: &Value<'v>) -> Option<Outcome<'v>> {
+fn double<'v>(value: &CelValue<'v>) -> Option<EvalResult<'v>> {
     Some(match value {
-        Value::Int(value) => Ok(Value::Double(*value as f64)),
-        Value::Uint(value) => Ok(Value::Double(*value as f64)),
-        Value::Text(text) => {
+        CelValue::Int(value) => Ok(CelValue::Double(*value as f64)),
+        CelValue::Uint(value) => Ok(CelValue::Double(*value as f64)),
+        CelValue::Text(text) => {
             let is_plain = text.bytes().all(|byte| {
                 byte.is_ascii_digit() || matches!(byte, b'.' | b'-' | b'+' | b'e' | b'E')
             });
             match text.parse() {
-                Ok(value) if is_plain => Ok(Value::Double(value)),
+                Ok(value) if is_plain => Ok(CelValue::Double(value)),
                 Err(_) if is_plain || !text.contains(['x', 'X', '_', 'i', 'I', 'n', 'N']) => error(
                     format!("strconv.ParseFloat: parsing \"{text}\": invalid syntax"),
                 ),
@@ -130,20 +130,20 @@ fn double<'v>(value: &Value<'v>) -> Option<Outcome<'v>> {
     })
 }
 
-fn string<'v>(value: &Value<'v>) -> Option<Outcome<'v>> {
+fn string<'v>(value: &CelValue<'v>) -> Option<EvalResult<'v>> {
     Some(Ok(match value {
-        Value::Bool(value) => Value::text(if *value { "true" } else { "false" }),
-        Value::Int(value) => Value::text(&value.to_string()),
-        Value::Uint(value) => Value::text(&value.to_string()),
-        Value::Double(value) => Value::text(&double_text(*value)),
-        Value::Bytes(bytes) => match std::str::from_utf8(bytes) {
-            Ok(text) => Value::text(text),
+        CelValue::Bool(value) => CelValue::text(if *value { "true" } else { "false" }),
+        CelValue::Int(value) => CelValue::text(&value.to_string()),
+        CelValue::Uint(value) => CelValue::text(&value.to_string()),
+        CelValue::Double(value) => CelValue::text(&double_text(*value)),
+        CelValue::Bytes(bytes) => match std::str::from_utf8(bytes) {
+            Ok(text) => CelValue::text(text),
             Err(_) => return Some(error("invalid UTF-8 in bytes, cannot convert to string")),
         },
-        Value::Timestamp(time) => Value::text(&time.to_text()),
-        Value::Duration(nanoseconds) => Value::text(&duration_text(*nanoseconds)),
-        Value::Ip(address) => Value::text(&address.to_string()),
-        Value::Cidr(address, bits) => Value::text(&format!("{address}/{bits}")),
+        CelValue::Timestamp(time) => CelValue::text(&time.to_text()),
+        CelValue::Duration(nanoseconds) => CelValue::text(&duration_text(*nanoseconds)),
+        CelValue::Ip(address) => CelValue::text(&address.to_string()),
+        CelValue::Cidr(address, bits) => CelValue::text(&format!("{address}/{bits}")),
         _ => return None,
     }))
 }

@@ -6,31 +6,31 @@ use seaworthy_yaml::base64;
 use super::convert::{double_text, duration_text};
 use super::strings::quoted;
 use crate::state::Evaluation;
-use crate::value::{EvalError, Outcome, Value, error};
+use crate::value::{CelValue, EvalError, EvalResult, error};
 
 /// Evaluates a call, or returns `None` for other functions.
 pub(super) fn call<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
     function: &str,
-    arguments: &[Value<'v>],
-) -> Option<Outcome<'v>> {
+    arguments: &[CelValue<'v>],
+) -> Option<EvalResult<'v>> {
     Some(match (function, arguments) {
-        ("format.named", [Value::Text(name)]) => {
+        ("format.named", [CelValue::Text(name)]) => {
             Ok(match NAMES.iter().find(|own| ***own == **name) {
-                Some(name) => Value::some(Value::Format(name)),
-                None => Value::Optional(None),
+                Some(name) => CelValue::some(CelValue::Format(name)),
+                None => CelValue::Optional(None),
             })
         }
         (function, []) => {
             let name = function.strip_prefix("format.")?;
-            Ok(Value::Format(NAMES.iter().find(|own| **own == name)?))
+            Ok(CelValue::Format(NAMES.iter().find(|own| **own == name)?))
         }
-        ("validate", [Value::Format(name), Value::Text(text)]) => validate(name, text),
+        ("validate", [CelValue::Format(name), CelValue::Text(text)]) => validate(name, text),
         (
             "format",
             [
-                Value::Text(text),
-                list @ (Value::List(_) | Value::Items(..)),
+                CelValue::Text(text),
+                list @ (CelValue::List(_) | CelValue::Items(..)),
             ],
         ) => {
             let items = match evaluation.items(list) {
@@ -60,7 +60,7 @@ const NAMES: &[&str] = &[
 ];
 
 /// Returns an empty optional if the text has the format, and the errors otherwise.
-fn validate<'v>(name: &str, text: &str) -> Outcome<'v> {
+fn validate<'v>(name: &str, text: &str) -> EvalResult<'v> {
     // Unlike a full name, a prefix can end in a dash.
     let whole = |text: &str| match text.strip_suffix('-') {
         Some(rest) => format!("{rest}a"),
@@ -81,8 +81,8 @@ fn validate<'v>(name: &str, text: &str) -> Outcome<'v> {
         _ => return Err(EvalError::Unknown),
     };
     Ok(match fault {
-        None => Value::Optional(None),
-        Some(fault) => Value::some(Value::texts([&*fault])),
+        None => CelValue::Optional(None),
+        Some(fault) => CelValue::some(CelValue::texts([&*fault])),
     })
 }
 
@@ -90,8 +90,8 @@ fn validate<'v>(name: &str, text: &str) -> Outcome<'v> {
 fn formatted<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
     text: &str,
-    items: &[Value<'v>],
-) -> Outcome<'v> {
+    items: &[CelValue<'v>],
+) -> EvalResult<'v> {
     let mut written = String::new();
     let mut items = items.iter();
     let mut rest = text;
@@ -114,7 +114,7 @@ fn formatted<'v>(
         rest = behind.get(verb.len_utf8()..).unwrap_or_default();
     }
     written.push_str(rest);
-    Ok(Value::text(&written))
+    Ok(CelValue::text(&written))
 }
 
 /// Parses a precision such as `.2`.
@@ -134,44 +134,47 @@ fn clause<'v>(
     written: &mut String,
     verb: char,
     precision: Option<usize>,
-    item: &Value<'v>,
+    item: &CelValue<'v>,
 ) -> Result<(), EvalError> {
     match (verb, item) {
-        ('s', Value::Text(text)) => written.push_str(text),
+        ('s', CelValue::Text(text)) => written.push_str(text),
         ('s', item) => written.push_str(&shown(evaluation, item)?),
-        ('d', Value::Int(value)) => written.push_str(&value.to_string()),
-        ('d', Value::Uint(value)) => written.push_str(&value.to_string()),
-        ('f', Value::Double(value)) if value.is_finite() => {
+        ('d', CelValue::Int(value)) => written.push_str(&value.to_string()),
+        ('d', CelValue::Uint(value)) => written.push_str(&value.to_string()),
+        ('f', CelValue::Double(value)) if value.is_finite() => {
             written.push_str(&format!("{value:.*}", precision.unwrap_or(6)));
         }
-        ('x', Value::Int(value)) if *value >= 0 => written.push_str(&format!("{value:x}")),
-        ('X', Value::Int(value)) if *value >= 0 => written.push_str(&format!("{value:X}")),
-        ('o', Value::Int(value)) if *value >= 0 => written.push_str(&format!("{value:o}")),
-        ('b', Value::Int(value)) if *value >= 0 => written.push_str(&format!("{value:b}")),
+        ('x', CelValue::Int(value)) if *value >= 0 => written.push_str(&format!("{value:x}")),
+        ('X', CelValue::Int(value)) if *value >= 0 => written.push_str(&format!("{value:X}")),
+        ('o', CelValue::Int(value)) if *value >= 0 => written.push_str(&format!("{value:o}")),
+        ('b', CelValue::Int(value)) if *value >= 0 => written.push_str(&format!("{value:b}")),
         _ => return Err(EvalError::Unknown),
     }
     Ok(())
 }
 
-fn shown<'v>(evaluation: &mut Evaluation<'_, 'v>, item: &Value<'v>) -> Result<String, EvalError> {
+fn shown<'v>(
+    evaluation: &mut Evaluation<'_, 'v>,
+    item: &CelValue<'v>,
+) -> Result<String, EvalError> {
     Ok(match item {
-        Value::Text(text) => quoted(text),
-        Value::Bool(value) => value.to_string(),
-        Value::Int(value) => value.to_string(),
-        Value::Uint(value) => value.to_string(),
-        Value::Double(value) => double_text(*value),
-        Value::Null => "null".into(),
-        Value::Timestamp(time) => time.to_text(),
-        Value::Duration(nanoseconds) => duration_text(*nanoseconds),
-        Value::Type(name) => (*name).to_owned(),
-        Value::List(_) | Value::Items(..) => {
+        CelValue::Text(text) => quoted(text),
+        CelValue::Bool(value) => value.to_string(),
+        CelValue::Int(value) => value.to_string(),
+        CelValue::Uint(value) => value.to_string(),
+        CelValue::Double(value) => double_text(*value),
+        CelValue::Null => "null".into(),
+        CelValue::Timestamp(time) => time.to_text(),
+        CelValue::Duration(nanoseconds) => duration_text(*nanoseconds),
+        CelValue::Type(name) => (*name).to_owned(),
+        CelValue::List(_) | CelValue::Items(..) => {
             let mut parts = Vec::new();
             for item in evaluation.items(item)? {
                 parts.push(evaluation.deeper(|it| shown(it, &item))?);
             }
             format!("[{}]", parts.join(", "))
         }
-        Value::Map(_) | Value::Object(..) => {
+        CelValue::Map(_) | CelValue::Object(..) => {
             let mut parts = Vec::new();
             for (key, value) in evaluation.entries(item)? {
                 let key = shown(evaluation, &key)?;

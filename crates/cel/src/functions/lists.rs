@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use crate::state::Evaluation;
-use crate::value::{EvalError, Outcome, Value, error, no_such_overload};
+use crate::value::{CelValue, EvalError, EvalResult, error, no_such_overload};
 
 /// Upper limit for the length of a generated range.
 const MAX_RANGE: i64 = 10_000;
@@ -12,13 +12,13 @@ const MAX_RANGE: i64 = 10_000;
 pub(super) fn call<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
     function: &str,
-    arguments: &[Value<'v>],
-) -> Option<Outcome<'v>> {
-    if let ("lists.range", [Value::Int(end)]) = (function, arguments) {
+    arguments: &[CelValue<'v>],
+) -> Option<EvalResult<'v>> {
+    if let ("lists.range", [CelValue::Int(end)]) = (function, arguments) {
         return Some(range(evaluation, *end));
     }
     let (list, rest) = arguments.split_first()?;
-    if !matches!(list, Value::List(_) | Value::Items(..)) {
+    if !matches!(list, CelValue::List(_) | CelValue::Items(..)) {
         return None;
     }
     Some(match (function, rest) {
@@ -29,52 +29,52 @@ pub(super) fn call<'v>(
         ("indexOf", [item]) => position(evaluation, list, item, false),
         ("lastIndexOf", [item]) => position(evaluation, list, item, true),
         ("join", []) => join(evaluation, list, ""),
-        ("join", [Value::Text(by)]) => join(evaluation, list, by),
+        ("join", [CelValue::Text(by)]) => join(evaluation, list, by),
         ("first", []) => evaluation.items(list).map(|items| optional(items.first())),
         ("last", []) => evaluation.items(list).map(|items| optional(items.last())),
         ("reverse", []) => evaluation.items(list).map(|mut items| {
             items.reverse();
-            Value::list(items)
+            CelValue::list(items)
         }),
-        ("slice", [Value::Int(from), Value::Int(to)]) => slice(evaluation, list, *from, *to),
+        ("slice", [CelValue::Int(from), CelValue::Int(to)]) => slice(evaluation, list, *from, *to),
         ("distinct", []) => distinct(evaluation, list),
         ("flatten", []) => flatten(evaluation, list),
         ("sort", []) => sort(evaluation, list),
         ("unwrapOpt" | "optional.unwrap", []) => unwrapped(evaluation, list),
-        ("sets.contains", [other]) => is_subset(evaluation, other, list).map(Value::Bool),
+        ("sets.contains", [other]) => is_subset(evaluation, other, list).map(CelValue::Bool),
         ("sets.equivalent", [other]) => match is_subset(evaluation, other, list) {
-            Ok(true) => is_subset(evaluation, list, other).map(Value::Bool),
-            outcome => outcome.map(Value::Bool),
+            Ok(true) => is_subset(evaluation, list, other).map(CelValue::Bool),
+            outcome => outcome.map(CelValue::Bool),
         },
         ("sets.intersects", [other]) => intersects(evaluation, list, other),
         _ => return None,
     })
 }
 
-fn range<'v>(evaluation: &mut Evaluation<'_, 'v>, end: i64) -> Outcome<'v> {
+fn range<'v>(evaluation: &mut Evaluation<'_, 'v>, end: i64) -> EvalResult<'v> {
     if end > MAX_RANGE {
         return Err(EvalError::Unknown);
     }
     evaluation.budget.spend(usize::try_from(end).unwrap_or(0))?;
-    Ok(Value::list((0..end).map(Value::Int).collect()))
+    Ok(CelValue::list((0..end).map(CelValue::Int).collect()))
 }
 
-fn optional<'v>(item: Option<&Value<'v>>) -> Value<'v> {
+fn optional<'v>(item: Option<&CelValue<'v>>) -> CelValue<'v> {
     match item {
-        Some(item) => Value::some(item.clone()),
-        None => Value::Optional(None),
+        Some(item) => CelValue::some(item.clone()),
+        None => CelValue::Optional(None),
     }
 }
 
-fn is_sorted<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &Value<'v>) -> Outcome<'v> {
+fn is_sorted<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &CelValue<'v>) -> EvalResult<'v> {
     let items = evaluation.items(list)?;
     let mut pairs = items.iter().zip(items.iter().skip(1));
-    Ok(Value::Bool(pairs.all(|(one, other)| {
+    Ok(CelValue::Bool(pairs.all(|(one, other)| {
         one.compare(other) != Some(Ordering::Greater)
     })))
 }
 
-fn sum<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &Value<'v>) -> Outcome<'v> {
+fn sum<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &CelValue<'v>) -> EvalResult<'v> {
     let items = evaluation.items(list)?;
     let mut items = items.into_iter();
     // The item type of an empty list is unknown, and so is its zero value.
@@ -89,10 +89,10 @@ fn sum<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &Value<'v>) -> Outcome<'v>
 
 fn extreme<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
-    list: &Value<'v>,
+    list: &CelValue<'v>,
     wanted: Ordering,
     name: &str,
-) -> Outcome<'v> {
+) -> EvalResult<'v> {
     let items = evaluation.items(list)?;
     let best = items.into_iter().reduce(|best, item| {
         if item.compare(&best) == Some(wanted) {
@@ -106,10 +106,10 @@ fn extreme<'v>(
 
 fn position<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
-    list: &Value<'v>,
-    wanted: &Value<'v>,
+    list: &CelValue<'v>,
+    wanted: &CelValue<'v>,
     is_last: bool,
-) -> Outcome<'v> {
+) -> EvalResult<'v> {
     let mut found = None;
     for (at, item) in evaluation.items(list)?.iter().enumerate() {
         if evaluation.is_equal(item, wanted)? {
@@ -119,13 +119,13 @@ fn position<'v>(
             }
         }
     }
-    Ok(found.map_or(Value::Int(-1), Value::size))
+    Ok(found.map_or(CelValue::Int(-1), CelValue::size))
 }
 
-fn join<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &Value<'v>, by: &str) -> Outcome<'v> {
+fn join<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &CelValue<'v>, by: &str) -> EvalResult<'v> {
     let mut joined = String::new();
     for (at, item) in evaluation.items(list)?.iter().enumerate() {
-        let Value::Text(text) = item else {
+        let CelValue::Text(text) = item else {
             return no_such_overload();
         };
         evaluation.budget.spend_bytes(text.len() + by.len())?;
@@ -134,15 +134,15 @@ fn join<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &Value<'v>, by: &str) -> 
         }
         joined.push_str(text);
     }
-    Ok(Value::text(&joined))
+    Ok(CelValue::text(&joined))
 }
 
 fn slice<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
-    list: &Value<'v>,
+    list: &CelValue<'v>,
     from: i64,
     to: i64,
-) -> Outcome<'v> {
+) -> EvalResult<'v> {
     let items = evaluation.items(list)?;
     if from < 0 || to < 0 {
         return error(format!(
@@ -156,7 +156,7 @@ fn slice<'v>(
     }
     let bounds = usize::try_from(from).ok().zip(usize::try_from(to).ok());
     match bounds.and_then(|(from, to)| items.get(from..to)) {
-        Some(part) => Ok(Value::list(part.to_vec())),
+        Some(part) => Ok(CelValue::list(part.to_vec())),
         None => error(format!(
             "cannot slice({from}, {to}), list is length {}",
             items.len()
@@ -164,47 +164,47 @@ fn slice<'v>(
     }
 }
 
-fn distinct<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &Value<'v>) -> Outcome<'v> {
-    let mut kept: Vec<Value<'v>> = Vec::new();
+fn distinct<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &CelValue<'v>) -> EvalResult<'v> {
+    let mut kept: Vec<CelValue<'v>> = Vec::new();
     for item in evaluation.items(list)? {
         if !contains(evaluation, &kept, &item)? {
             kept.push(item);
         }
     }
-    Ok(Value::list(kept))
+    Ok(CelValue::list(kept))
 }
 
-fn flatten<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &Value<'v>) -> Outcome<'v> {
+fn flatten<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &CelValue<'v>) -> EvalResult<'v> {
     let mut flat = Vec::new();
     for item in evaluation.items(list)? {
         match item {
-            Value::List(_) | Value::Items(..) => flat.extend(evaluation.items(&item)?),
+            CelValue::List(_) | CelValue::Items(..) => flat.extend(evaluation.items(&item)?),
             item => flat.push(item),
         }
     }
-    Ok(Value::list(flat))
+    Ok(CelValue::list(flat))
 }
 
-fn sort<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &Value<'v>) -> Outcome<'v> {
+fn sort<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &CelValue<'v>) -> EvalResult<'v> {
     let mut items = evaluation.items(list)?;
     evaluation.budget.spend(items.len().saturating_mul(8))?;
     items.sort_by(|one, other| one.compare(other).unwrap_or(Ordering::Equal));
-    Ok(Value::list(items))
+    Ok(CelValue::list(items))
 }
 
-fn unwrapped<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &Value<'v>) -> Outcome<'v> {
+fn unwrapped<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &CelValue<'v>) -> EvalResult<'v> {
     let items = evaluation.items(list)?;
     let there = items.into_iter().filter_map(|item| match item {
-        Value::Optional(inner) => inner.map(|inner| Value::clone(&inner)),
+        CelValue::Optional(inner) => inner.map(|inner| CelValue::clone(&inner)),
         item => Some(item),
     });
-    Ok(Value::list(there.collect()))
+    Ok(CelValue::list(there.collect()))
 }
 
 fn contains<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
-    items: &[Value<'v>],
-    wanted: &Value<'v>,
+    items: &[CelValue<'v>],
+    wanted: &CelValue<'v>,
 ) -> Result<bool, EvalError> {
     for item in items {
         if evaluation.is_equal(item, wanted)? {
@@ -216,8 +216,8 @@ fn contains<'v>(
 
 fn is_subset<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
-    part: &Value<'v>,
-    list: &Value<'v>,
+    part: &CelValue<'v>,
+    list: &CelValue<'v>,
 ) -> Result<bool, EvalError> {
     let items = evaluation.items(list)?;
     for item in evaluation.items(part)? {
@@ -230,14 +230,14 @@ fn is_subset<'v>(
 
 fn intersects<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
-    list: &Value<'v>,
-    other: &Value<'v>,
-) -> Outcome<'v> {
+    list: &CelValue<'v>,
+    other: &CelValue<'v>,
+) -> EvalResult<'v> {
     let items = evaluation.items(list)?;
     for item in evaluation.items(other)? {
         if contains(evaluation, &items, &item)? {
-            return Ok(Value::Bool(true));
+            return Ok(CelValue::Bool(true));
         }
     }
-    Ok(Value::Bool(false))
+    Ok(CelValue::Bool(false))
 }

@@ -15,16 +15,16 @@ use seaworthy_base::value::pattern::Pattern;
 use super::declarations::declarations;
 use super::expression::Literal;
 use super::state::{Evaluation, value_of};
-use super::types::Type;
-use super::value::{EvalError, Outcome, Value, error, no_such_overload};
+use super::types::CelType;
+use super::value::{CelValue, EvalError, EvalResult, error, no_such_overload};
 
 /// Evaluates a call. `pattern` is the regular expression of a literal argument.
 pub(super) fn call<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
     function: &str,
-    arguments: Vec<Value<'v>>,
+    arguments: Vec<CelValue<'v>>,
     pattern: Option<&Pattern>,
-) -> Outcome<'v> {
+) -> EvalResult<'v> {
     if let Some(outcome) = evaluation.operator(function, &arguments) {
         return outcome;
     }
@@ -57,7 +57,7 @@ pub(super) fn conversion_error(function: &str, literal: &Literal) -> Option<Stri
 }
 
 /// Returns whether any overload accepts these arguments.
-fn takes(function: &str, arguments: &[Value<'_>]) -> bool {
+fn takes(function: &str, arguments: &[CelValue<'_>]) -> bool {
     declarations().of(function, u8::MAX).any(|overload| {
         overload.arguments.len() == arguments.len()
             && overload
@@ -68,14 +68,14 @@ fn takes(function: &str, arguments: &[Value<'_>]) -> bool {
     })
 }
 
-fn may_be(of: &Type, value: &Value<'_>) -> bool {
+fn may_be(of: &CelType, value: &CelValue<'_>) -> bool {
     match of {
-        Type::Dyn | Type::Param(_) => true,
-        Type::List(_) => matches!(value, Value::List(_) | Value::Items(..)),
-        Type::Map(..) => matches!(value, Value::Map(_) | Value::Object(..)),
-        Type::Optional(_) => matches!(value, Value::Optional(_)),
-        Type::Timestamp => matches!(value, Value::Timestamp(_)),
-        Type::Duration => matches!(value, Value::Duration(_)),
+        CelType::Dyn | CelType::Param(_) => true,
+        CelType::List(_) => matches!(value, CelValue::List(_) | CelValue::Items(..)),
+        CelType::Map(..) => matches!(value, CelValue::Map(_) | CelValue::Object(..)),
+        CelType::Optional(_) => matches!(value, CelValue::Optional(_)),
+        CelType::Timestamp => matches!(value, CelValue::Timestamp(_)),
+        CelType::Duration => matches!(value, CelValue::Duration(_)),
         of => of.to_string() == value.type_name(),
     }
 }
@@ -83,17 +83,17 @@ fn may_be(of: &Type, value: &Value<'_>) -> bool {
 fn sizes<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
     function: &str,
-    arguments: &[Value<'v>],
-) -> Option<Outcome<'v>> {
+    arguments: &[CelValue<'v>],
+) -> Option<EvalResult<'v>> {
     let ("size", [value]) = (function, arguments) else {
         return None;
     };
     let size = match value {
-        Value::Text(text) => text.chars().count(),
-        Value::Bytes(bytes) => bytes.len(),
+        CelValue::Text(text) => text.chars().count(),
+        CelValue::Bytes(bytes) => bytes.len(),
         // Placeholders also count as items.
-        Value::Items(data, _) => data.items().len(),
-        Value::List(items) => items.len(),
+        CelValue::Items(data, _) => data.items().len(),
+        CelValue::List(items) => items.len(),
         map => match evaluation.entries(map) {
             Ok(entries) => entries.len(),
             Err(fail) => return Some(Err(fail)),
@@ -102,46 +102,46 @@ fn sizes<'v>(
     if let Err(fail) = evaluation.budget.spend_bytes(size) {
         return Some(Err(fail.into()));
     }
-    Some(Ok(Value::size(size)))
+    Some(Ok(CelValue::size(size)))
 }
 
-fn optionals<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcome<'v>> {
+fn optionals<'v>(function: &str, arguments: &[CelValue<'v>]) -> Option<EvalResult<'v>> {
     Some(Ok(match (function, arguments) {
-        ("optional.none", []) => Value::Optional(None),
-        ("optional.of", [value]) => Value::some(value.clone()),
+        ("optional.none", []) => CelValue::Optional(None),
+        ("optional.of", [value]) => CelValue::some(value.clone()),
         ("optional.ofNonZeroValue", [value]) => match is_zero(value)? {
-            true => Value::Optional(None),
-            false => Value::some(value.clone()),
+            true => CelValue::Optional(None),
+            false => CelValue::some(value.clone()),
         },
-        ("hasValue", [Value::Optional(inner)]) => Value::Bool(inner.is_some()),
-        ("value", [Value::Optional(inner)]) => match inner {
-            Some(inner) => Value::clone(inner),
+        ("hasValue", [CelValue::Optional(inner)]) => CelValue::Bool(inner.is_some()),
+        ("value", [CelValue::Optional(inner)]) => match inner {
+            Some(inner) => CelValue::clone(inner),
             None => return Some(error("optional.none() dereference")),
         },
-        ("or" | "orValue", [Value::Optional(Some(inner)), ..]) => match function {
-            "or" => Value::Optional(Some(Arc::clone(inner))),
-            _ => Value::clone(inner),
+        ("or" | "orValue", [CelValue::Optional(Some(inner)), ..]) => match function {
+            "or" => CelValue::Optional(Some(Arc::clone(inner))),
+            _ => CelValue::clone(inner),
         },
-        ("or" | "orValue", [Value::Optional(None), other]) => other.clone(),
+        ("or" | "orValue", [CelValue::Optional(None), other]) => other.clone(),
         _ => return None,
     }))
 }
 
 /// Returns whether the value is the zero value of its type, or `None` for unsupported types.
-fn is_zero(value: &Value<'_>) -> Option<bool> {
+fn is_zero(value: &CelValue<'_>) -> Option<bool> {
     Some(match value {
-        Value::Null => true,
-        Value::Bool(value) => !value,
-        Value::Int(value) => *value == 0,
-        Value::Uint(value) => *value == 0,
-        Value::Double(value) => *value == 0.0,
-        Value::Text(text) => text.is_empty(),
-        Value::Bytes(bytes) => bytes.is_empty(),
-        Value::List(items) => items.is_empty(),
-        Value::Map(entries) => entries.is_empty(),
-        Value::Items(data, _) => data.items().is_empty(),
-        Value::Object(data, _) => data.entries().is_empty(),
-        Value::Duration(nanoseconds) => *nanoseconds == 0,
+        CelValue::Null => true,
+        CelValue::Bool(value) => !value,
+        CelValue::Int(value) => *value == 0,
+        CelValue::Uint(value) => *value == 0,
+        CelValue::Double(value) => *value == 0.0,
+        CelValue::Text(text) => text.is_empty(),
+        CelValue::Bytes(bytes) => bytes.is_empty(),
+        CelValue::List(items) => items.is_empty(),
+        CelValue::Map(entries) => entries.is_empty(),
+        CelValue::Items(data, _) => data.items().is_empty(),
+        CelValue::Object(data, _) => data.entries().is_empty(),
+        CelValue::Duration(nanoseconds) => *nanoseconds == 0,
         _ => return None,
     })
 }

@@ -8,47 +8,47 @@ use seaworthy_base::value::ip;
 use crate::url::{
     ParsedUrl, {self},
 };
-use crate::value::{EvalError, Outcome, Value, error};
+use crate::value::{CelValue, EvalError, EvalResult, error};
 
 /// Evaluates a call, or returns `None` for other functions.
-pub(super) fn call<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcome<'v>> {
+pub(super) fn call<'v>(function: &str, arguments: &[CelValue<'v>]) -> Option<EvalResult<'v>> {
     Some(match (function, arguments) {
-        ("url" | "isURL", [Value::Text(text)]) => match (url::read(text), function) {
+        ("url" | "isURL", [CelValue::Text(text)]) => match (url::read(text), function) {
             (ParsedUrl::Unsure, _) => Err(EvalError::Unknown),
-            (reading, "isURL") => Ok(Value::Bool(matches!(reading, ParsedUrl::Url(_)))),
-            (ParsedUrl::Url(url), _) => Ok(Value::Url(Arc::new(url))),
+            (reading, "isURL") => Ok(CelValue::Bool(matches!(reading, ParsedUrl::Url(_)))),
+            (ParsedUrl::Url(url), _) => Ok(CelValue::Url(Arc::new(url))),
             (ParsedUrl::None, _) => error("URL parse error during conversion from string"),
         },
-        (function, [Value::Url(url)]) => match function {
-            "getScheme" => Ok(Value::text(&url.scheme)),
-            "getHost" => Ok(Value::text(&url.host)),
-            "getHostname" => Ok(Value::text(url.hostname())),
-            "getPort" => Ok(Value::text(url.port())),
-            "getEscapedPath" => Ok(Value::text(&url.path)),
+        (function, [CelValue::Url(url)]) => match function {
+            "getScheme" => Ok(CelValue::text(&url.scheme)),
+            "getHost" => Ok(CelValue::text(&url.host)),
+            "getHostname" => Ok(CelValue::text(url.hostname())),
+            "getPort" => Ok(CelValue::text(url.port())),
+            "getEscapedPath" => Ok(CelValue::text(&url.path)),
             "getQuery" => query(&url.query),
             _ => return None,
         },
-        ("isIP", [Value::Text(text)]) => Ok(Value::Bool(address(text).is_some())),
-        ("ip", [Value::Text(text)]) => match address(text) {
-            Some(address) => Ok(Value::Ip(address)),
+        ("isIP", [CelValue::Text(text)]) => Ok(CelValue::Bool(address(text).is_some())),
+        ("ip", [CelValue::Text(text)]) => match address(text) {
+            Some(address) => Ok(CelValue::Ip(address)),
             None => error(format!(
                 "IP Address \"{text}\" parse error during conversion from string"
             )),
         },
-        ("ip.isCanonical", [Value::Text(text)]) => match address(text) {
-            Some(address) => Ok(Value::Bool(address.to_string() == **text)),
+        ("ip.isCanonical", [CelValue::Text(text)]) => match address(text) {
+            Some(address) => Ok(CelValue::Bool(address.to_string() == **text)),
             None => error(format!(
                 "IP Address \"{text}\" parse error during conversion from string"
             )),
         },
-        (function, [Value::Ip(address)]) => of_address(function, *address)?,
-        ("isCIDR", [Value::Text(text)]) => Ok(Value::Bool(range(text).is_some())),
-        ("cidr", [Value::Text(text)]) => match range(text) {
-            Some((address, bits)) => Ok(Value::Cidr(address, bits)),
+        (function, [CelValue::Ip(address)]) => call_on_address(function, *address)?,
+        ("isCIDR", [CelValue::Text(text)]) => Ok(CelValue::Bool(range(text).is_some())),
+        ("cidr", [CelValue::Text(text)]) => match range(text) {
+            Some((address, bits)) => Ok(CelValue::Cidr(address, bits)),
             None => error("network address parse error during conversion from string"),
         },
-        (function, [Value::Cidr(address, bits), rest @ ..]) => {
-            of_range(function, (*address, *bits), rest)?
+        (function, [CelValue::Cidr(address, bits), rest @ ..]) => {
+            call_on_range(function, (*address, *bits), rest)?
         }
         _ => return None,
     })
@@ -76,21 +76,21 @@ fn range(text: &str) -> Option<(IpAddr, u8)> {
     Some((address, bits))
 }
 
-fn of_address<'v>(function: &str, address: IpAddr) -> Option<Outcome<'v>> {
+fn call_on_address<'v>(function: &str, address: IpAddr) -> Option<EvalResult<'v>> {
     let is_link_local = match address {
         IpAddr::V4(address) => address.is_link_local(),
         IpAddr::V6(address) => address.segments()[0] & 0xffc0 == 0xfe80,
     };
     Some(Ok(match function {
-        "family" => Value::Int(if address.is_ipv4() { 4 } else { 6 }),
-        "isUnspecified" => Value::Bool(address.is_unspecified()),
-        "isLoopback" => Value::Bool(address.is_loopback()),
-        "isLinkLocalUnicast" => Value::Bool(is_link_local),
-        "isLinkLocalMulticast" => Value::Bool(match address {
+        "family" => CelValue::Int(if address.is_ipv4() { 4 } else { 6 }),
+        "isUnspecified" => CelValue::Bool(address.is_unspecified()),
+        "isLoopback" => CelValue::Bool(address.is_loopback()),
+        "isLinkLocalUnicast" => CelValue::Bool(is_link_local),
+        "isLinkLocalMulticast" => CelValue::Bool(match address {
             IpAddr::V4(address) => address.octets()[..3] == [224, 0, 0],
             IpAddr::V6(address) => address.segments()[0] & 0xff0f == 0xff02,
         }),
-        "isGlobalUnicast" => Value::Bool(
+        "isGlobalUnicast" => CelValue::Bool(
             !address.is_unspecified()
                 && !address.is_loopback()
                 && !address.is_multicast()
@@ -101,27 +101,31 @@ fn of_address<'v>(function: &str, address: IpAddr) -> Option<Outcome<'v>> {
     }))
 }
 
-fn of_range<'v>(function: &str, range: (IpAddr, u8), rest: &[Value<'v>]) -> Option<Outcome<'v>> {
+fn call_on_range<'v>(
+    function: &str,
+    range: (IpAddr, u8),
+    rest: &[CelValue<'v>],
+) -> Option<EvalResult<'v>> {
     let (own, bits) = range;
     let holds = |address: IpAddr| ip::contains(range, address);
     Some(Ok(match (function, rest) {
-        ("ip", []) => Value::Ip(own),
-        ("prefixLength", []) => Value::Int(i64::from(bits)),
-        ("masked", []) => Value::Cidr(ip::first_of(range), bits),
-        ("containsIP", [Value::Ip(address)]) => Value::Bool(holds(*address)),
-        ("containsIP", [Value::Text(text)]) => match address(text) {
-            Some(address) => Value::Bool(holds(address)),
+        ("ip", []) => CelValue::Ip(own),
+        ("prefixLength", []) => CelValue::Int(i64::from(bits)),
+        ("masked", []) => CelValue::Cidr(ip::first_of(range), bits),
+        ("containsIP", [CelValue::Ip(address)]) => CelValue::Bool(holds(*address)),
+        ("containsIP", [CelValue::Text(text)]) => match address(text) {
+            Some(address) => CelValue::Bool(holds(address)),
             None => {
                 return Some(error(format!(
                     "IP Address \"{text}\" parse error during conversion from string"
                 )));
             }
         },
-        ("containsCIDR", [Value::Cidr(address, other)]) => {
-            Value::Bool(bits <= *other && holds(*address))
+        ("containsCIDR", [CelValue::Cidr(address, other)]) => {
+            CelValue::Bool(bits <= *other && holds(*address))
         }
-        ("containsCIDR", [Value::Text(text)]) => match self::range(text) {
-            Some((address, other)) => Value::Bool(bits <= other && holds(address)),
+        ("containsCIDR", [CelValue::Text(text)]) => match self::range(text) {
+            Some((address, other)) => CelValue::Bool(bits <= other && holds(address)),
             None => {
                 return Some(error(
                     "network address parse error during conversion from string",
@@ -133,7 +137,7 @@ fn of_range<'v>(function: &str, range: (IpAddr, u8), rest: &[Value<'v>]) -> Opti
 }
 
 /// `a=1&b=2&a=3` as a map of lists.
-fn query<'v>(text: &str) -> Outcome<'v> {
+fn query<'v>(text: &str) -> EvalResult<'v> {
     let mut found: Vec<(&str, Vec<&str>)> = Vec::new();
     if text.contains(['+', ';']) {
         return Err(EvalError::Unknown);
@@ -147,6 +151,6 @@ fn query<'v>(text: &str) -> Outcome<'v> {
     }
     let entries = found
         .into_iter()
-        .map(|(key, values)| (Value::text(key), Value::texts(values)));
-    Ok(Value::Map(Arc::new(entries.collect())))
+        .map(|(key, values)| (CelValue::text(key), CelValue::texts(values)));
+    Ok(CelValue::Map(Arc::new(entries.collect())))
 }

@@ -5,59 +5,61 @@ use std::sync::Arc;
 
 use seaworthy_base::value::{Quantity, SemVer};
 
-use crate::value::{Outcome, Value, error};
+use crate::value::{CelValue, EvalResult, error};
 
 /// Evaluates a call, or returns `None` for other functions.
-pub(super) fn call<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcome<'v>> {
+pub(super) fn call<'v>(function: &str, arguments: &[CelValue<'v>]) -> Option<EvalResult<'v>> {
     Some(match (function, arguments) {
-        ("quantity", [Value::Text(text)]) => match Quantity::parse(text) {
-            Some(quantity) => Ok(Value::Quantity(quantity)),
+        ("quantity", [CelValue::Text(text)]) => match Quantity::parse(text) {
+            Some(quantity) => Ok(CelValue::Quantity(quantity)),
             None => error(
                 "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'",
             ),
         },
-        ("isQuantity", [Value::Text(text)]) => Ok(Value::Bool(Quantity::parse(text).is_some())),
-        ("semver" | "isSemver", [Value::Text(text)]) => semver(function, text, false),
-        ("semver" | "isSemver", [Value::Text(text), Value::Bool(is_lenient)]) => {
+        ("isQuantity", [CelValue::Text(text)]) => {
+            Ok(CelValue::Bool(Quantity::parse(text).is_some()))
+        }
+        ("semver" | "isSemver", [CelValue::Text(text)]) => semver(function, text, false),
+        ("semver" | "isSemver", [CelValue::Text(text), CelValue::Bool(is_lenient)]) => {
             semver(function, text, *is_lenient)
         }
-        (function, [Value::Quantity(quantity)]) => of_quantity(function, *quantity)?,
-        (function, [Value::Quantity(one), Value::Quantity(other)]) => {
-            of_quantities(function, *one, *other)?
+        (function, [CelValue::Quantity(quantity)]) => call_on_quantity(function, *quantity)?,
+        (function, [CelValue::Quantity(one), CelValue::Quantity(other)]) => {
+            call_on_quantities(function, *one, *other)?
         }
-        (function, [Value::Quantity(one), Value::Int(other)]) => match function {
-            "add" => Ok(Value::Quantity(*one + Quantity::from_units(*other))),
-            "sub" => Ok(Value::Quantity(
+        (function, [CelValue::Quantity(one), CelValue::Int(other)]) => match function {
+            "add" => Ok(CelValue::Quantity(*one + Quantity::from_units(*other))),
+            "sub" => Ok(CelValue::Quantity(
                 *one + Quantity::from_units(*other).times(-1),
             )),
             _ => return None,
         },
-        (function, [Value::Semver(version)]) => match function {
+        (function, [CelValue::Semver(version)]) => match function {
             "major" => Ok(number(version.numbers[0])),
             "minor" => Ok(number(version.numbers[1])),
             "patch" => Ok(number(version.numbers[2])),
             _ => return None,
         },
-        (function, [Value::Semver(one), Value::Semver(other)]) => {
+        (function, [CelValue::Semver(one), CelValue::Semver(other)]) => {
             compared(function, one.compare(other))?
         }
         _ => return None,
     })
 }
 
-fn number<'v>(value: u64) -> Value<'v> {
-    Value::Int(i64::try_from(value).unwrap_or(i64::MAX))
+fn number<'v>(value: u64) -> CelValue<'v> {
+    CelValue::Int(i64::try_from(value).unwrap_or(i64::MAX))
 }
 
-fn semver<'v>(function: &str, text: &str, is_lenient: bool) -> Outcome<'v> {
+fn semver<'v>(function: &str, text: &str, is_lenient: bool) -> EvalResult<'v> {
     let version = if is_lenient {
         SemVer::parse_strict(&normalized(text))
     } else {
         SemVer::parse_strict(text)
     };
     match (function, version) {
-        ("isSemver", version) => Ok(Value::Bool(version.is_some())),
-        (_, Some(version)) => Ok(Value::Semver(Arc::new(version))),
+        ("isSemver", version) => Ok(CelValue::Bool(version.is_some())),
+        (_, Some(version)) => Ok(CelValue::Semver(Arc::new(version))),
         (_, None) => error(format!("`{text}` is not a semantic version")),
     }
 }
@@ -75,32 +77,36 @@ fn normalized(text: &str) -> String {
     parts.join(".")
 }
 
-fn of_quantity<'v>(function: &str, quantity: Quantity) -> Option<Outcome<'v>> {
+fn call_on_quantity<'v>(function: &str, quantity: Quantity) -> Option<EvalResult<'v>> {
     Some(Ok(match function {
-        "sign" => Value::Int(quantity.sign() as i64),
-        "isInteger" => Value::Bool(quantity.as_units().is_some()),
+        "sign" => CelValue::Int(quantity.sign() as i64),
+        "isInteger" => CelValue::Bool(quantity.as_units().is_some()),
         "asInteger" => match quantity.as_units() {
-            Some(units) => Value::Int(units),
+            Some(units) => CelValue::Int(units),
             None => return Some(error("cannot convert value to integer")),
         },
-        "asApproximateFloat" => Value::Double(quantity.divided_by(Quantity::from_units(1))?),
+        "asApproximateFloat" => CelValue::Double(quantity.divided_by(Quantity::from_units(1))?),
         _ => return None,
     }))
 }
 
-fn of_quantities<'v>(function: &str, one: Quantity, other: Quantity) -> Option<Outcome<'v>> {
+fn call_on_quantities<'v>(
+    function: &str,
+    one: Quantity,
+    other: Quantity,
+) -> Option<EvalResult<'v>> {
     match function {
-        "add" => Some(Ok(Value::Quantity(one + other))),
-        "sub" => Some(Ok(Value::Quantity(one + other.times(-1)))),
+        "add" => Some(Ok(CelValue::Quantity(one + other))),
+        "sub" => Some(Ok(CelValue::Quantity(one + other.times(-1)))),
         _ => compared(function, one.cmp(&other)),
     }
 }
 
-fn compared<'v>(function: &str, order: Ordering) -> Option<Outcome<'v>> {
+fn compared<'v>(function: &str, order: Ordering) -> Option<EvalResult<'v>> {
     Some(Ok(match function {
-        "isGreaterThan" => Value::Bool(order == Ordering::Greater),
-        "isLessThan" => Value::Bool(order == Ordering::Less),
-        "compareTo" => Value::Int(order as i64),
+        "isGreaterThan" => CelValue::Bool(order == Ordering::Greater),
+        "isLessThan" => CelValue::Bool(order == Ordering::Less),
+        "compareTo" => CelValue::Int(order as i64),
         _ => return None,
     }))
 }

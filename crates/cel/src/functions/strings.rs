@@ -3,62 +3,71 @@
 use seaworthy_base::budget::{BYTES_PER_STEP, Budget};
 use seaworthy_base::value::pattern::Pattern;
 
-use crate::value::{EvalError, Outcome, Value, error};
+use crate::value::{CelValue, EvalError, EvalResult, error};
 
 /// Evaluates a call, or returns `None` for other functions.
 pub(super) fn call<'v>(
     budget: &Budget,
     function: &str,
-    arguments: &[Value<'v>],
+    arguments: &[CelValue<'v>],
     pattern: Option<&Pattern>,
-) -> Option<Outcome<'v>> {
-    let (Value::Text(text), rest) = arguments.split_first()? else {
+) -> Option<EvalResult<'v>> {
+    let (CelValue::Text(text), rest) = arguments.split_first()? else {
         return None;
     };
     if let Err(fail) = budget.spend_bytes(text.len()) {
         return Some(Err(fail.into()));
     }
     Some(match (function, rest) {
-        ("contains", [Value::Text(part)]) => Ok(Value::Bool(text.contains(&**part))),
-        ("startsWith", [Value::Text(part)]) => Ok(Value::Bool(text.starts_with(&**part))),
-        ("endsWith", [Value::Text(part)]) => Ok(Value::Bool(text.ends_with(&**part))),
-        ("lowerAscii", []) => Ok(Value::text(&text.to_ascii_lowercase())),
-        ("upperAscii", []) => Ok(Value::text(&text.to_ascii_uppercase())),
-        ("trim", []) => Ok(Value::text(text.trim())),
-        ("charAt", [Value::Int(at)]) => char_at(text, *at),
-        ("substring", [Value::Int(from)]) => substring(text, *from, None),
-        ("substring", [Value::Int(from), Value::Int(to)]) => substring(text, *from, Some(*to)),
-        ("indexOf", [Value::Text(part)]) => index_of(text, part, 0),
-        ("indexOf", [Value::Text(part), Value::Int(from)]) => index_of(text, part, *from),
-        ("lastIndexOf", [Value::Text(part)]) => last_index_of(text, part, None),
-        ("lastIndexOf", [Value::Text(part), Value::Int(to)]) => {
+        ("contains", [CelValue::Text(part)]) => Ok(CelValue::Bool(text.contains(&**part))),
+        ("startsWith", [CelValue::Text(part)]) => Ok(CelValue::Bool(text.starts_with(&**part))),
+        ("endsWith", [CelValue::Text(part)]) => Ok(CelValue::Bool(text.ends_with(&**part))),
+        ("lowerAscii", []) => Ok(CelValue::text(&text.to_ascii_lowercase())),
+        ("upperAscii", []) => Ok(CelValue::text(&text.to_ascii_uppercase())),
+        ("trim", []) => Ok(CelValue::text(text.trim())),
+        ("charAt", [CelValue::Int(at)]) => char_at(text, *at),
+        ("substring", [CelValue::Int(from)]) => substring(text, *from, None),
+        ("substring", [CelValue::Int(from), CelValue::Int(to)]) => {
+            substring(text, *from, Some(*to))
+        }
+        ("indexOf", [CelValue::Text(part)]) => index_of(text, part, 0),
+        ("indexOf", [CelValue::Text(part), CelValue::Int(from)]) => index_of(text, part, *from),
+        ("lastIndexOf", [CelValue::Text(part)]) => last_index_of(text, part, None),
+        ("lastIndexOf", [CelValue::Text(part), CelValue::Int(to)]) => {
             last_index_of(text, part, Some(*to))
         }
-        ("replace", [Value::Text(from), Value::Text(to)]) => replace(budget, text, from, to, -1),
-        ("replace", [Value::Text(from), Value::Text(to), Value::Int(most)]) => {
-            replace(budget, text, from, to, *most)
+        ("replace", [CelValue::Text(from), CelValue::Text(to)]) => {
+            replace(budget, text, from, to, -1)
         }
-        ("split", [Value::Text(by)]) => split(budget, text, by, -1),
-        ("split", [Value::Text(by), Value::Int(most)]) => split(budget, text, by, *most),
-        ("matches" | "find" | "findAll", [Value::Text(by), most @ ..]) => {
+        (
+            "replace",
+            [
+                CelValue::Text(from),
+                CelValue::Text(to),
+                CelValue::Int(most),
+            ],
+        ) => replace(budget, text, from, to, *most),
+        ("split", [CelValue::Text(by)]) => split(budget, text, by, -1),
+        ("split", [CelValue::Text(by), CelValue::Int(most)]) => split(budget, text, by, *most),
+        ("matches" | "find" | "findAll", [CelValue::Text(by), most @ ..]) => {
             by_pattern(budget, function, text, by, most, pattern)?
         }
-        ("strings.quote", []) => Ok(Value::text(&quoted(text))),
+        ("strings.quote", []) => Ok(CelValue::text(&quoted(text))),
         _ => return None,
     })
 }
 
-fn char_at<'v>(text: &str, at: i64) -> Outcome<'v> {
+fn char_at<'v>(text: &str, at: i64) -> EvalResult<'v> {
     let index = usize::try_from(at).ok();
     let length = text.chars().count();
     match index.and_then(|at| text.chars().nth(at)) {
-        Some(c) => Ok(Value::text(c.encode_utf8(&mut [0; 4]))),
-        None if index == Some(length) => Ok(Value::text("")),
+        Some(c) => Ok(CelValue::text(c.encode_utf8(&mut [0; 4]))),
+        None if index == Some(length) => Ok(CelValue::text("")),
         None => error(format!("index out of range: {at}")),
     }
 }
 
-fn substring<'v>(text: &str, from: i64, to: Option<i64>) -> Outcome<'v> {
+fn substring<'v>(text: &str, from: i64, to: Option<i64>) -> EvalResult<'v> {
     let letters: Vec<char> = text.chars().collect();
     let out_of_range = |at: i64| error(format!("index out of range: {at}"));
     let length = i64::try_from(letters.len()).unwrap_or(i64::MAX);
@@ -79,12 +88,12 @@ fn substring<'v>(text: &str, from: i64, to: Option<i64>) -> Outcome<'v> {
         .skip(usize::try_from(from).unwrap_or(0))
         .take(usize::try_from(end - from).unwrap_or(0))
         .collect();
-    Ok(Value::text(&part))
+    Ok(CelValue::text(&part))
 }
 
-fn index_of<'v>(text: &str, part: &str, from: i64) -> Outcome<'v> {
+fn index_of<'v>(text: &str, part: &str, from: i64) -> EvalResult<'v> {
     if part.is_empty() {
-        return Ok(Value::Int(from));
+        return Ok(CelValue::Int(from));
     }
     let starts: Vec<usize> = text.char_indices().map(|(at, _)| at).collect();
     let length = i64::try_from(starts.len()).unwrap_or(i64::MAX);
@@ -92,31 +101,31 @@ fn index_of<'v>(text: &str, part: &str, from: i64) -> Outcome<'v> {
         return error(format!("index out of range: {from}"));
     }
     if from >= length {
-        return Ok(Value::Int(-1));
+        return Ok(CelValue::Int(-1));
     }
     let skipped = usize::try_from(from).unwrap_or(0);
     let byte = starts.get(skipped).copied().unwrap_or(text.len());
     let found = text.get(byte..).and_then(|rest| rest.find(part));
     Ok(match found {
-        Some(at) => Value::size(
+        Some(at) => CelValue::size(
             skipped
                 + text
                     .get(byte..byte + at)
                     .map_or(0, |before| before.chars().count()),
         ),
-        None => Value::Int(-1),
+        None => CelValue::Int(-1),
     })
 }
 
-fn last_index_of<'v>(text: &str, part: &str, to: Option<i64>) -> Outcome<'v> {
+fn last_index_of<'v>(text: &str, part: &str, to: Option<i64>) -> EvalResult<'v> {
     let letters = text.chars().count();
     let length = i64::try_from(letters).unwrap_or(i64::MAX);
     if part.is_empty() {
-        return Ok(Value::Int(to.unwrap_or(length)));
+        return Ok(CelValue::Int(to.unwrap_or(length)));
     }
     match to {
         Some(to) if to < 0 => return error(format!("index out of range: {to}")),
-        Some(to) if to > length => return Ok(Value::Int(-1)),
+        Some(to) if to > length => return Ok(CelValue::Int(-1)),
         _ => {}
     }
     let most = to
@@ -128,10 +137,10 @@ fn last_index_of<'v>(text: &str, part: &str, to: Option<i64>) -> Outcome<'v> {
         .take(most + 1)
         .filter(|(_, (byte, _))| text.get(*byte..).is_some_and(|rest| rest.starts_with(part)))
         .last();
-    Ok(found.map_or(Value::Int(-1), |(at, _)| Value::size(at)))
+    Ok(found.map_or(CelValue::Int(-1), |(at, _)| CelValue::size(at)))
 }
 
-fn replace<'v>(budget: &Budget, text: &str, from: &str, to: &str, most: i64) -> Outcome<'v> {
+fn replace<'v>(budget: &Budget, text: &str, from: &str, to: &str, most: i64) -> EvalResult<'v> {
     let count = match usize::try_from(most) {
         Ok(most) => most,
         Err(_) => usize::MAX,
@@ -143,31 +152,31 @@ fn replace<'v>(budget: &Budget, text: &str, from: &str, to: &str, most: i64) -> 
         text.matches(from).count()
     };
     budget.spend_bytes(hits.min(count).saturating_mul(to.len()))?;
-    Ok(Value::text(&text.replacen(from, to, count)))
+    Ok(CelValue::text(&text.replacen(from, to, count)))
 }
 
-fn split<'v>(budget: &Budget, text: &str, by: &str, most: i64) -> Outcome<'v> {
+fn split<'v>(budget: &Budget, text: &str, by: &str, most: i64) -> EvalResult<'v> {
     budget.spend(text.len() / 4)?;
     if most == 0 {
-        return Ok(Value::list(Vec::new()));
+        return Ok(CelValue::list(Vec::new()));
     }
     if by.is_empty() {
         let mut buffer = [0; 4];
         let letters: Vec<_> = text
             .chars()
-            .map(|c| Value::text(c.encode_utf8(&mut buffer)))
+            .map(|c| CelValue::text(c.encode_utf8(&mut buffer)))
             .collect();
         let count = usize::try_from(most).unwrap_or(usize::MAX);
         // Not supported: with fewer parts than characters, the last part holds the rest.
         return if letters.len() <= count {
-            Ok(Value::list(letters))
+            Ok(CelValue::list(letters))
         } else {
             Err(EvalError::Unknown)
         };
     }
     Ok(match usize::try_from(most) {
-        Ok(most) => Value::texts(text.splitn(most, by)),
-        Err(_) => Value::texts(text.split(by)),
+        Ok(most) => CelValue::texts(text.splitn(most, by)),
+        Err(_) => CelValue::texts(text.split(by)),
     })
 }
 
@@ -176,12 +185,12 @@ fn by_pattern<'v>(
     function: &str,
     text: &str,
     by: &str,
-    most: &[Value<'v>],
+    most: &[CelValue<'v>],
     pattern: Option<&Pattern>,
-) -> Option<Outcome<'v>> {
+) -> Option<EvalResult<'v>> {
     let most = match most {
         [] => None,
-        [Value::Int(most)] if function == "findAll" => Some(*most),
+        [CelValue::Int(most)] if function == "findAll" => Some(*most),
         _ => return None,
     };
     let own;
@@ -216,15 +225,15 @@ fn by_pattern<'v>(
         return Some(Err(EvalError::Unknown));
     }
     let found = match function {
-        "matches" => pattern.matches(text).map(Value::Bool),
+        "matches" => pattern.matches(text).map(CelValue::Bool),
         "find" => pattern
             .find_all(text, 1)
-            .map(|found| Value::text(found.first().copied().unwrap_or_default())),
+            .map(|found| CelValue::text(found.first().copied().unwrap_or_default())),
         _ => {
             let most = most.map_or(usize::MAX, |most| {
                 usize::try_from(most).unwrap_or(usize::MAX)
             });
-            pattern.find_all(text, most).map(Value::texts)
+            pattern.find_all(text, most).map(CelValue::texts)
         }
     };
     Some(found.ok_or(EvalError::Unknown))

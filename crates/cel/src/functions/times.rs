@@ -1,15 +1,15 @@
 //! Accessors for timestamps and durations.
 
-use crate::value::{Outcome, Value};
+use crate::value::{CelValue, EvalResult};
 
 /// Evaluates a call, or returns `None` for other functions. The only supported time zone is UTC.
-pub(super) fn call<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcome<'v>> {
+pub(super) fn call<'v>(function: &str, arguments: &[CelValue<'v>]) -> Option<EvalResult<'v>> {
     let found = match arguments {
-        [Value::Timestamp(time)] => time.part(function)?,
-        [Value::Timestamp(time), Value::Text(zone)] if matches!(&**zone, "UTC" | "") => {
+        [CelValue::Timestamp(time)] => time.part(function)?,
+        [CelValue::Timestamp(time), CelValue::Text(zone)] if matches!(&**zone, "UTC" | "") => {
             time.part(function)?
         }
-        [Value::Duration(nanoseconds)] => {
+        [CelValue::Duration(nanoseconds)] => {
             let by = match function {
                 "getHours" => 3_600_000_000_000,
                 "getMinutes" => 60_000_000_000,
@@ -21,5 +21,5 @@ pub(super) fn call<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcom
         }
         _ => return None,
     };
-    Some(Ok(Value::Int(found)))
+    Some(Ok(CelValue::Int(found)))
 }

@@ -5,8 +5,8 @@ mod examples;
 use std::collections::BTreeMap;
 use std::fmt;
 
-use seaworthy_base::finding::{ApiServerAction, Class, Concern, Severity};
-use seaworthy_model::{Program, Role};
+use seaworthy_base::finding::{ApiServerAction, Concern, RuleClass, Severity};
+use seaworthy_model::{ContainerKind, Program};
 use serde::de::{Deserializer, MapAccess, Visitor};
 use serde::ser::{SerializeMap, Serializer};
 use serde::{Deserialize, Serialize};
@@ -24,7 +24,7 @@ pub struct RuleFile {
     /// The highest severity of any of its cases.
     pub severity: Severity,
     /// Whether it is enabled by default.
-    pub default: Default,
+    pub default: Activation,
     /// The release that added it. Optional for custom rules.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub since: String,
@@ -52,7 +52,7 @@ pub struct RuleFile {
     pub kinds: Vec<String>,
     /// Roles of the container.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub only: Vec<Role>,
+    pub only: Vec<ContainerKind>,
     /// Which workloads.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub workloads: Option<Workloads>,
@@ -86,7 +86,7 @@ pub struct RuleFile {
     pub mark: Option<String>,
     /// Requirements for the flags of control-plane and node components, instead of `target` and `assert`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub flags: Vec<Flag>,
+    pub flags: Vec<FlagRequirement>,
     /// Separate assertions (with `assert` or `cel`) and milder variants (without), in order.
     #[serde(default, skip_serializing_if = "Cases::is_empty")]
     #[cfg_attr(feature = "schemars", schemars(with = "BTreeMap<String, Case>"))]
@@ -100,12 +100,12 @@ pub struct RuleFile {
     /// Findings with the same topic in one workload are shown as one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub topic: Option<String>,
-    /// The kind of problem. The default is `function` if the API server refuses the object, otherwise `fitness`.
+    /// The kind of problem. The default is `function` if the API server refuses the object, otherwise `readiness`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub concern: Option<Concern>,
     /// What it reports, if that changes how its findings are located, merged or compared.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub class: Option<Class>,
+    pub class: Option<RuleClass>,
     /// The text that it checks. The default is the result of a build.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reads: Option<Reads>,
@@ -126,7 +126,7 @@ impl RuleFile {
     pub fn concern(&self) -> Concern {
         self.concern.unwrap_or(match self.server {
             Some(ApiServerAction::Refuses) => Concern::Function,
-            _ => Concern::Fitness,
+            _ => Concern::Readiness,
         })
     }
 
@@ -153,7 +153,7 @@ impl RuleFile {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
-pub enum Default {
+pub enum Activation {
     /// Enabled by default.
     On,
     /// It is selected by id, group or profile.
@@ -282,14 +282,14 @@ pub struct Case {
     pub server: Option<ApiServerAction>,
     /// Whether it is enabled by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub default: Option<Default>,
+    pub default: Option<Activation>,
     /// `group/Kind` of the object. `core` is the core group, `group/*` a whole group, and `!group/Kind` excludes a kind.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schemars", schemars(inner(pattern("^!?[^/]+/[^/]+$"))))]
     pub kinds: Vec<String>,
     /// Roles of the container.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub only: Vec<Role>,
+    pub only: Vec<ContainerKind>,
     /// Which workloads.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub workloads: Option<Workloads>,
@@ -405,7 +405,7 @@ impl<'de> Deserialize<'de> for Cases {
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[cfg_attr(feature = "schemars", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct Flag {
+pub struct FlagRequirement {
     /// The case of the finding.
     pub case: Option<String>,
     /// The component that has the flag.

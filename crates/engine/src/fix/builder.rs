@@ -1,15 +1,15 @@
 //! How a rule describes a fix.
 
-use seaworthy_base::finding::{Applicability, Change, Fix, Operation};
+use seaworthy_base::finding::{Applicability, Fix, Operation, ValueChange};
 use seaworthy_base::span::{Location, SourceId};
 use seaworthy_yaml::Node;
 use serde_json::Value;
 
-/// Collects the changes of one fix. They are made in order; pointers are as in [`Change::pointer`].
+/// Collects the changes of one fix. They are made in order; pointers are as in [`ValueChange::pointer`].
 #[derive(Debug)]
 pub struct FixBuilder {
     location: Location,
-    changes: Vec<Change>,
+    changes: Vec<ValueChange>,
 }
 
 impl FixBuilder {
@@ -26,7 +26,7 @@ impl FixBuilder {
 
     /// Adds a change.
     pub fn change(&mut self, pointer: &str, operation: Operation) -> &mut Self {
-        self.changes.push(Change {
+        self.changes.push(ValueChange {
             location: self.location,
             pointer: pointer.to_owned(),
             operation,

@@ -5,14 +5,14 @@ use std::time::{Duration, Instant};
 use seaworthy_base::span::Span;
 use similar::TextDiff;
 
-use super::Replacement;
+use super::TextReplacement;
 
 /// After this time the comparison settles for longer edits with the same result.
 const TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Returns the edits that turn `old` into `new`, in order: one for each run of changed lines, narrowed to whole words.
 #[must_use]
-pub fn difference(old: &str, new: &str) -> Vec<Replacement> {
+pub fn difference(old: &str, new: &str) -> Vec<TextReplacement> {
     // Most of a large text is unchanged, and each compared line takes 50 bytes.
     let skipped = common(lines(old).map(str::as_bytes), lines(new).map(str::as_bytes));
     let (old, new) = (&old[skipped..], &new[skipped..]);
@@ -46,8 +46,11 @@ pub fn difference(old: &str, new: &str) -> Vec<Replacement> {
             &new[new_start..new_starts[new_line]],
         );
         if old != new {
-            let prefix = common(words(old), words(new));
-            let suffix = common(words(&old[prefix..]).rev(), words(&new[prefix..]).rev());
+            let prefix = common(split_words(old), split_words(new));
+            let suffix = common(
+                split_words(&old[prefix..]).rev(),
+                split_words(&new[prefix..]).rev(),
+            );
             let start = skipped + start;
             let span = Span::new(start + prefix, start + old.len() - suffix);
             edits.push((span, new[prefix..new.len() - suffix].to_owned()));
@@ -79,7 +82,7 @@ fn starts(lines: &[&str]) -> Vec<usize> {
 }
 
 /// Splits a text into words and single separators. CRLF stays whole: editors have no position inside it.
-fn words(text: &str) -> impl DoubleEndedIterator<Item = &[u8]> {
+fn split_words(text: &str) -> impl DoubleEndedIterator<Item = &[u8]> {
     let is_word = |byte: &u8| !b" \t\r\n:,[]{}".contains(byte);
     text.as_bytes()
         .chunk_by(move |one, next| is_word(one) && is_word(next) || [*one, *next] == *b"\r\n")

@@ -3,9 +3,9 @@
 use seaworthy_yaml::{Kind, Style};
 use serde_json::Value;
 
-use super::layout::{Entry, Layout, is_block};
+use super::layout::{Layout, LayoutEntry, is_block};
 use super::model::APPEND;
-use super::{Budget, Draft};
+use super::{Draft, FixBudget};
 
 /// A value in both styles.
 pub(super) struct Fragment {
@@ -17,7 +17,7 @@ pub(super) struct Fragment {
 
 impl Fragment {
     /// The value of an entry as it is written.
-    pub(super) fn of_entry(layout: &Layout<'_>, entry: &Entry<'_>) -> Self {
+    pub(super) fn from_entry(layout: &Layout<'_>, entry: &LayoutEntry<'_>) -> Self {
         let value = layout.text[entry.indicator..entry.end].trim_ascii();
         if entry.is_flow() {
             return Self::inline(value.to_owned());
@@ -35,8 +35,8 @@ impl Fragment {
         }
     }
 
-    pub(super) fn of_value(layout: &Layout<'_>, value: &Value) -> Self {
-        let of = |value| Self::of_value(layout, value);
+    pub(super) fn from_value(layout: &Layout<'_>, value: &Value) -> Self {
+        let of = |value| Self::from_value(layout, value);
         match value {
             Value::Array(items) if !items.is_empty() => {
                 let items: Vec<_> = items.iter().map(|item| (APPEND, of(item))).collect();
@@ -134,7 +134,7 @@ impl Fragment {
 /// Writes a string in a style, or in double quotes if that style would change its meaning.
 pub(super) fn quote(layout: &Layout<'_>, text: &str, style: Style) -> String {
     let is_plain = || {
-        let list = Draft::new(format!("[{text}]"), &mut Budget::for_text(text.len()));
+        let list = Draft::new(format!("[{text}]"), &mut FixBudget::for_text(text.len()));
         list.is_some_and(|list| list.value == Value::from([text]))
     };
     match style {

@@ -9,7 +9,7 @@ use super::{FixBuilder, descend};
 
 /// Returns the fix for the deprecated field whose key is at `key` in the text of a kustomization.
 #[must_use]
-pub fn of_deprecated_field(text: &str, key: Location) -> Option<Fix> {
+pub fn fix_deprecated_field(text: &str, key: Location) -> Option<Fix> {
     let tree = Tree::from_yaml(text);
     let root = tree.documents().find_map(|document| document.root())?;
     let value = descend(root, key.span).nth(1)?;

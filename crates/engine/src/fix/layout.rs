@@ -19,7 +19,7 @@ pub(super) struct Layout<'t> {
 
 /// A key with its value, or an item of a list. Positions are bytes of the document.
 #[derive(Clone, Copy)]
-pub(super) struct Entry<'t> {
+pub(super) struct LayoutEntry<'t> {
     pub(super) parent: Node<'t>,
     pub(super) value: Node<'t>,
     /// The start of the key or dash.
@@ -29,13 +29,13 @@ pub(super) struct Entry<'t> {
     pub(super) end: usize,
 }
 
-impl Entry<'_> {
+impl LayoutEntry<'_> {
     pub(super) fn is_flow(&self) -> bool {
         self.parent.style() == Style::Flow
     }
 
     pub(super) fn value_span(&self) -> Span {
-        written(self.value)
+        written_span(self.value)
     }
 }
 
@@ -71,7 +71,7 @@ impl<'t> Layout<'t> {
     }
 
     /// Returns the entries on a path, as far as they are written in the document.
-    pub(super) fn walk(&self, path: &[String]) -> Vec<Entry<'t>> {
+    pub(super) fn walk(&self, path: &[String]) -> Vec<LayoutEntry<'t>> {
         let mut parent = self.root;
         let step = |segment: &String| {
             let mut entries = self.entries(parent).into_iter();
@@ -85,14 +85,14 @@ impl<'t> Layout<'t> {
         path.iter().map_while(step).collect()
     }
 
-    pub(super) fn entry(&self, path: &[String]) -> Option<Entry<'t>> {
+    pub(super) fn entry(&self, path: &[String]) -> Option<LayoutEntry<'t>> {
         self.walk(path).get(path.len().checked_sub(1)?).copied()
     }
 
-    pub(super) fn entries(&self, parent: Node<'t>) -> Vec<Entry<'t>> {
+    pub(super) fn entries(&self, parent: Node<'t>) -> Vec<LayoutEntry<'t>> {
         let mut previous = parent.span().start as usize;
         let entry = |value: Node<'t>| {
-            let (start, indicator) = match value.key().map(written) {
+            let (start, indicator) = match value.key().map(written_span) {
                 Some(key) => (key.start as usize, self.after(key.end as usize, &[':'])?),
                 None if is_block(parent) => {
                     self.after(previous, &['-']).map(|end| (end - 1, end))?
@@ -102,12 +102,12 @@ impl<'t> Layout<'t> {
                     (start, start)
                 }
             };
-            previous = match written(value) {
+            previous = match written_span(value) {
                 _ if is_block(value) => self.entries(value).last()?.end,
                 span if span.is_empty() => indicator,
                 span => indicator.max(span.end as usize),
             };
-            Some(Entry {
+            Some(LayoutEntry {
                 parent,
                 value,
                 start,
@@ -170,7 +170,7 @@ impl<'t> Layout<'t> {
     }
 
     /// Returns the start of the comment lines directly above an entry, or of the entry if there are none.
-    pub(super) fn start_with_comments(&self, entry: &Entry<'_>) -> usize {
+    pub(super) fn start_with_comments(&self, entry: &LayoutEntry<'_>) -> usize {
         let above = |&at: &usize| {
             let end = self
                 .previous_line_end(at)
@@ -189,7 +189,7 @@ impl<'t> Layout<'t> {
     /// Returns the bytes whose comments are about an entry and are removed with it.
     ///
     /// The comments in an empty collection might be about values that were moved out of it.
-    pub(super) fn own_comments(&self, entry: &Entry<'_>) -> Span {
+    pub(super) fn own_comments(&self, entry: &LayoutEntry<'_>) -> Span {
         if entry.is_flow() || entry.value.kind() != Kind::Scalar && entry.value.is_empty() {
             return Span::default();
         }
@@ -208,6 +208,6 @@ pub(super) fn is_block(node: Node<'_>) -> bool {
     node.style() == Style::Block && node.alias().is_none()
 }
 
-fn written(node: Node<'_>) -> Span {
+fn written_span(node: Node<'_>) -> Span {
     node.alias().unwrap_or(node.span())
 }

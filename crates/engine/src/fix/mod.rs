@@ -12,7 +12,7 @@ mod layout;
 mod model;
 mod text;
 
-use seaworthy_base::finding::{Change, Operation};
+use seaworthy_base::finding::{Operation, ValueChange};
 use seaworthy_base::span::Span;
 use seaworthy_yaml::{Document, Node, Tree};
 use serde_json::Value;
@@ -21,18 +21,18 @@ use layout::Layout;
 
 pub use builder::FixBuilder;
 pub use diff::{difference, unified_diff};
-pub use kustomization::of_deprecated_field;
+pub use kustomization::fix_deprecated_field;
 
 /// Bytes of a text, and what replaces them.
-pub type Replacement = (Span, String);
+pub type TextReplacement = (Span, String);
 
 /// How many more bytes can be parsed for the fixes of one text.
 ///
 /// Each change parses its document again, so without a limit the time would grow with the square of the input.
 #[derive(Debug)]
-pub struct Budget(usize);
+pub struct FixBudget(usize);
 
-impl Budget {
+impl FixBudget {
     /// The budget for a text of this many bytes.
     #[must_use]
     pub const fn for_text(bytes: usize) -> Self {
@@ -52,9 +52,9 @@ impl Budget {
 pub fn edits(
     document: Document<'_>,
     base: Span,
-    changes: &[Change],
-    budget: &mut Budget,
-) -> Option<Vec<Replacement>> {
+    changes: &[ValueChange],
+    budget: &mut FixBudget,
+) -> Option<Vec<TextReplacement>> {
     // SOPS signs all values, including those that it does not encrypt.
     if document.root()?.get("sops").is_some() {
         return None;
@@ -89,7 +89,7 @@ pub fn edits(
 
 /// Returns the text with the replacements made. `None` if they overlap or do not fit the text.
 #[must_use]
-pub fn apply(text: &str, mut replacements: Vec<Replacement>) -> Option<String> {
+pub fn apply(text: &str, mut replacements: Vec<TextReplacement>) -> Option<String> {
     replacements.sort_by_key(|(span, _)| *span);
     let (mut result, mut copied) = (String::with_capacity(text.len()), 0);
     for (span, new) in replacements {
@@ -136,7 +136,7 @@ struct Draft {
 
 impl Draft {
     /// `None` unless the text is one valid document without duplicate keys.
-    fn parse(text: &str, budget: &mut Budget) -> Option<Tree> {
+    fn parse(text: &str, budget: &mut FixBudget) -> Option<Tree> {
         budget.spend(text.len())?;
         let tree = Tree::from_yaml(text);
         let [document] = tree.documents().collect::<Vec<_>>()[..] else {
@@ -146,7 +146,7 @@ impl Draft {
         is_valid.then_some(tree)
     }
 
-    fn new(text: String, budget: &mut Budget) -> Option<Self> {
+    fn new(text: String, budget: &mut FixBudget) -> Option<Self> {
         let tree = Self::parse(&text, budget)?;
         let value = model::value_of(tree.root()?, 0, budget)?;
         Some(Self { text, tree, value })
@@ -163,7 +163,7 @@ impl Draft {
         path: &[String],
         operation: &Operation,
         to: &[String],
-        budget: &mut Budget,
+        budget: &mut FixBudget,
     ) -> Option<Self> {
         let old = model::get(&self.value, path);
         let is_done = match operation {

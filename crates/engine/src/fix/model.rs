@@ -3,7 +3,7 @@
 use seaworthy_yaml::{Kind, Node};
 use serde_json::{Map, Value};
 
-use super::Budget;
+use super::FixBudget;
 
 /// Deeper documents are not fixed: values are built and compared recursively.
 const MAX_DEPTH: usize = 100;
@@ -12,7 +12,7 @@ const MAX_DEPTH: usize = 100;
 pub(super) const APPEND: &str = "-";
 
 /// Returns the value as Kubernetes reads it. Aliases are expanded, at the cost of the budget.
-pub(super) fn value_of(node: Node<'_>, depth: usize, budget: &mut Budget) -> Option<Value> {
+pub(super) fn value_of(node: Node<'_>, depth: usize, budget: &mut FixBudget) -> Option<Value> {
     budget.spend(1 + node.key().map_or(0, |key| key.span().len()))?;
     match node.kind() {
         _ if depth > MAX_DEPTH => None,
@@ -37,7 +37,7 @@ pub(super) fn value_of(node: Node<'_>, depth: usize, budget: &mut Budget) -> Opt
 }
 
 /// Whether [`value_of`] would return this value. It is `false` once the budget is used up.
-pub(super) fn has_value(node: Node<'_>, value: &Value, budget: &mut Budget) -> bool {
+pub(super) fn has_value(node: Node<'_>, value: &Value, budget: &mut FixBudget) -> bool {
     budget
         .spend(1 + node.key().map_or(0, |key| key.span().len()))
         .is_some()

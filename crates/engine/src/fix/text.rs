@@ -4,19 +4,19 @@ use seaworthy_base::span::Span;
 use seaworthy_yaml::{Kind, Node, Style};
 use serde_json::Value;
 
-use super::Replacement;
+use super::TextReplacement;
 use super::fragment::{Fragment, quote, reindent};
-use super::layout::{Entry, Layout};
+use super::layout::{Layout, LayoutEntry};
 
-type Edits = Option<Vec<Replacement>>;
+type TextEdits = Option<Vec<TextReplacement>>;
 
-pub(super) fn set(layout: &Layout<'_>, path: &[String], value: &Value) -> Edits {
+pub(super) fn set(layout: &Layout<'_>, path: &[String], value: &Value) -> TextEdits {
     let old = layout
         .entry(path)
         .filter(|old| old.value.kind() == Kind::Scalar && !old.value_span().is_empty());
     let (old, text) = match (old, value) {
         (None, _) | (_, Value::Array(_) | Value::Object(_)) => {
-            return put(layout, path, Fragment::of_value(layout, value), "");
+            return put(layout, path, Fragment::from_value(layout, value), "");
         }
         (Some(old), Value::String(text)) => (old, quote(layout, text, old.value.style())),
         (Some(old), _) => (old, value.to_string()),
@@ -24,19 +24,19 @@ pub(super) fn set(layout: &Layout<'_>, path: &[String], value: &Value) -> Edits 
     Some(vec![(old.value_span(), text)])
 }
 
-pub(super) fn rename(layout: &Layout<'_>, path: &[String], name: &str) -> Edits {
+pub(super) fn rename(layout: &Layout<'_>, path: &[String], name: &str) -> TextEdits {
     let key = layout.entry(path)?.value.key()?;
     Some(vec![(key.span(), quote(layout, name, key.style()))])
 }
 
-pub(super) fn remove(layout: &Layout<'_>, path: &[String]) -> Edits {
+pub(super) fn remove(layout: &Layout<'_>, path: &[String]) -> TextEdits {
     cut(layout, path, layout.entry(path)?.start)
 }
 
 /// Moves a value together with the comments above and beside it.
-pub(super) fn relocate(layout: &Layout<'_>, from: &[String], to: &[String]) -> Edits {
+pub(super) fn relocate(layout: &Layout<'_>, from: &[String], to: &[String]) -> TextEdits {
     let entry = layout.entry(from)?;
-    let value = Fragment::of_entry(layout, &entry);
+    let value = Fragment::from_entry(layout, &entry);
     if let Some(below) = to.strip_prefix(from) {
         return replace(layout, &entry, &value.nested(layout, below));
     }
@@ -68,7 +68,7 @@ pub(super) fn relocate(layout: &Layout<'_>, from: &[String], to: &[String]) -> E
 }
 
 /// Writes a value at a path, and creates the keys that are missing. `comments` are whole lines at column 0.
-fn put(layout: &Layout<'_>, path: &[String], value: Fragment, comments: &str) -> Edits {
+fn put(layout: &Layout<'_>, path: &[String], value: Fragment, comments: &str) -> TextEdits {
     let existing = layout.walk(path);
     let missing = &path[existing.len()..];
     let parent = existing.last().map_or(layout.root, |entry| entry.value);
@@ -94,7 +94,7 @@ fn put(layout: &Layout<'_>, path: &[String], value: Fragment, comments: &str) ->
 }
 
 /// Replaces the value of an entry, and in block style the comment beside it.
-fn replace(layout: &Layout<'_>, entry: &Entry<'_>, value: &Fragment) -> Edits {
+fn replace(layout: &Layout<'_>, entry: &LayoutEntry<'_>, value: &Fragment) -> TextEdits {
     if entry.is_flow() {
         let start = layout.skip_space(entry.indicator).min(entry.end);
         let space = if start == entry.end { " " } else { "" };
@@ -108,12 +108,12 @@ fn replace(layout: &Layout<'_>, entry: &Entry<'_>, value: &Fragment) -> Edits {
 }
 
 /// An item goes last. A key follows the last short entry, so that it does not end up below a long block such as `template`.
-fn insert_in_block(layout: &Layout<'_>, parent: Node<'_>, text: &str) -> Edits {
+fn insert_in_block(layout: &Layout<'_>, parent: Node<'_>, text: &str) -> TextEdits {
     let entries = layout.entries(parent);
     let first = entries.first()?;
     let text = reindent(text, 0, layout.column(first.start));
     let line_break = layout.break_to(first.start);
-    let is_short = |entry: &&Entry<'_>| {
+    let is_short = |entry: &&LayoutEntry<'_>| {
         parent.kind() == Kind::Sequence || entry.end <= layout.line_end(entry.start)
     };
     let before = entries.iter().rfind(is_short);
@@ -125,7 +125,7 @@ fn insert_in_block(layout: &Layout<'_>, parent: Node<'_>, text: &str) -> Edits {
     edit(at, at, line_break + &text)
 }
 
-fn append_in_flow(layout: &Layout<'_>, parent: Node<'_>, text: &str) -> Edits {
+fn append_in_flow(layout: &Layout<'_>, parent: Node<'_>, text: &str) -> TextEdits {
     let last = layout.entries(parent).pop()?;
     if !layout.starts_line(last.start) {
         return edit(last.end, last.end, format!(", {text}"));
@@ -145,7 +145,7 @@ fn append_in_flow(layout: &Layout<'_>, parent: Node<'_>, text: &str) -> Edits {
 }
 
 /// Removes an entry, from `start` on.
-fn cut(layout: &Layout<'_>, path: &[String], start: usize) -> Edits {
+fn cut(layout: &Layout<'_>, path: &[String], start: usize) -> TextEdits {
     let entry = layout.entry(path)?;
     let siblings = layout.entries(entry.parent);
     if entry.is_flow() {
@@ -191,6 +191,6 @@ fn cut(layout: &Layout<'_>, path: &[String], start: usize) -> Edits {
     )
 }
 
-fn edit(start: usize, end: usize, text: String) -> Edits {
+fn edit(start: usize, end: usize, text: String) -> TextEdits {
     (start <= end).then(|| vec![(Span::new(start, end), text)])
 }

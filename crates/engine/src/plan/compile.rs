@@ -3,7 +3,8 @@
 use serde_json::{Map, Value};
 
 use super::{
-    Bound, Check, Limit, Literal, Op, Pattern, Plan, SchemaId, Slot, SlotId, TARGET, Types,
+    Limit, NumberComparison, Op, PathSlot, Pattern, Plan, PlanCheck, PlanLiteral, SchemaNumber,
+    SlotId, TARGET, Types,
 };
 
 impl Plan {
@@ -12,8 +13,8 @@ impl Plan {
     /// # Errors
     /// The first keyword that a plan cannot express.
     pub(crate) fn new<'v>(
-        schemas: impl IntoIterator<Item = (SchemaId, &'v Value)>,
-    ) -> Result<Self, String> {
+        schemas: impl IntoIterator<Item = (SchemaNumber, &'v Value)>,
+    ) -> PlanResult<Self, String> {
         let mut plan = Self::empty();
         for (id, schema) in schemas {
             plan.add(id, schema)?;
@@ -34,15 +35,15 @@ impl Plan {
 
     fn empty() -> Self {
         Self {
-            slots: vec![Slot::default()],
+            slots: vec![PathSlot::default()],
         }
     }
 
-    fn of(id: SchemaId, schema: &Value) -> Result<Self, String> {
+    fn of(id: SchemaNumber, schema: &Value) -> PlanResult<Self, String> {
         Self::new([(id, schema)])
     }
 
-    fn add(&mut self, id: SchemaId, schema: &Value) -> Result<(), String> {
+    fn add(&mut self, id: SchemaNumber, schema: &Value) -> PlanResult<(), String> {
         let mut checks = Vec::new();
         let mut compiler = Compiler {
             plan: self,
@@ -72,7 +73,7 @@ impl Plan {
             return child;
         }
         let child = self.slots.len() as SlotId;
-        self.slots.push(Slot::default());
+        self.slots.push(PathSlot::default());
         self.slots[slot as usize].children.add(name, child);
         child
     }
@@ -81,15 +82,15 @@ impl Plan {
 /// Puts one schema into a plan.
 struct Compiler<'p> {
     plan: &'p mut Plan,
-    id: SchemaId,
+    id: SchemaNumber,
     /// Whether the current schema is unconditional, so that `items` can share the walk with other schemas.
     is_shared: bool,
 }
 
-type Result<T = (), E = String> = std::result::Result<T, E>;
+type PlanResult<T = (), E = String> = std::result::Result<T, E>;
 
 impl Compiler<'_> {
-    fn schema(&mut self, at: SlotId, schema: &Value, out: &mut Vec<Check>) -> Result {
+    fn schema(&mut self, at: SlotId, schema: &Value, out: &mut Vec<PlanCheck>) -> PlanResult {
         let fields = match schema {
             Value::Bool(true) => return Ok(()),
             Value::Bool(false) => {
@@ -111,8 +112,8 @@ impl Compiler<'_> {
         keyword: &str,
         value: &Value,
         fields: &Map<String, Value>,
-        out: &mut Vec<Check>,
-    ) -> Result {
+        out: &mut Vec<PlanCheck>,
+    ) -> PlanResult {
         let op = match keyword {
             "properties" => return self.properties(at, value, out),
             "allOf" => {
@@ -128,7 +129,7 @@ impl Compiler<'_> {
                 list(value)?
                     .iter()
                     .map(|schema| self.group(at, schema))
-                    .collect::<Result<_>>()?,
+                    .collect::<PlanResult<_>>()?,
             ),
             "items" => Op::Each(Plan::of(self.id, value)?),
             "contains" => Op::Contains(Plan::of(self.id, value)?),
@@ -137,12 +138,17 @@ impl Compiler<'_> {
             "required" => self.required(at, value)?,
             "type" => Op::Type(types(value)?),
             "const" => Op::OneOf(vec![literal(value)?]),
-            "enum" => Op::OneOf(list(value)?.iter().map(literal).collect::<Result<_>>()?),
+            "enum" => Op::OneOf(
+                list(value)?
+                    .iter()
+                    .map(literal)
+                    .collect::<PlanResult<_>>()?,
+            ),
             "pattern" => Op::Pattern(Pattern::new(text(value)?)),
-            "minimum" => Op::Within(Bound::AtLeast, number(value)?),
-            "maximum" => Op::Within(Bound::AtMost, number(value)?),
-            "exclusiveMinimum" => Op::Within(Bound::Above, number(value)?),
-            "exclusiveMaximum" => Op::Within(Bound::Below, number(value)?),
+            "minimum" => Op::Within(NumberComparison::AtLeast, number(value)?),
+            "maximum" => Op::Within(NumberComparison::AtMost, number(value)?),
+            "exclusiveMinimum" => Op::Within(NumberComparison::Above, number(value)?),
+            "exclusiveMaximum" => Op::Within(NumberComparison::Below, number(value)?),
             "minLength" => Op::Length(Limit::AtLeast(count(value)?)),
             "maxLength" => Op::Length(Limit::AtMost(count(value)?)),
             "minProperties" => Op::Properties(Limit::AtLeast(count(value)?)),
@@ -155,15 +161,15 @@ impl Compiler<'_> {
         Ok(())
     }
 
-    fn check(&self, at: SlotId, op: Op) -> Check {
-        Check {
+    fn check(&self, at: SlotId, op: Op) -> PlanCheck {
+        PlanCheck {
             schema: self.id,
             at,
             op,
         }
     }
 
-    fn properties(&mut self, at: SlotId, value: &Value, out: &mut Vec<Check>) -> Result {
+    fn properties(&mut self, at: SlotId, value: &Value, out: &mut Vec<PlanCheck>) -> PlanResult {
         for (name, schema) in object(value)? {
             let child = self.plan.child(at, name);
             self.schema(child, schema, out)?;
@@ -171,14 +177,14 @@ impl Compiler<'_> {
         Ok(())
     }
 
-    fn shared_items(&mut self, at: SlotId, value: &Value) -> Result {
+    fn shared_items(&mut self, at: SlotId, value: &Value) -> PlanResult {
         let items = &mut self.plan.slots[at as usize].items;
         items
             .get_or_insert_with(|| Box::new(Plan::empty()))
             .add(self.id, value)
     }
 
-    fn required(&mut self, at: SlotId, value: &Value) -> Result<Op> {
+    fn required(&mut self, at: SlotId, value: &Value) -> PlanResult<Op> {
         let mut required = Vec::new();
         for name in list(value)? {
             let name = text(name)?;
@@ -187,7 +193,12 @@ impl Compiler<'_> {
         Ok(Op::Required(required))
     }
 
-    fn condition(&mut self, at: SlotId, value: &Value, fields: &Map<String, Value>) -> Result<Op> {
+    fn condition(
+        &mut self,
+        at: SlotId,
+        value: &Value,
+        fields: &Map<String, Value>,
+    ) -> PlanResult<Op> {
         let condition = self.group(at, value)?;
         let mut branch = |name| {
             fields
@@ -197,7 +208,7 @@ impl Compiler<'_> {
         Ok(Op::If(condition, branch("then")?, branch("else")?))
     }
 
-    fn others(&self, value: &Value, fields: &Map<String, Value>) -> Result<Op> {
+    fn others(&self, value: &Value, fields: &Map<String, Value>) -> PlanResult<Op> {
         let known = match fields.get("properties") {
             Some(properties) => object(properties)?
                 .keys()
@@ -209,7 +220,7 @@ impl Compiler<'_> {
     }
 
     /// Compiles checks that run only as part of their keyword.
-    fn group(&mut self, at: SlotId, schema: &Value) -> Result<Vec<Check>> {
+    fn group(&mut self, at: SlotId, schema: &Value) -> PlanResult<Vec<PlanCheck>> {
         let mut checks = Vec::new();
         let outer = std::mem::replace(&mut self.is_shared, false);
         let compiled = self.schema(at, schema, &mut checks);
@@ -218,46 +229,46 @@ impl Compiler<'_> {
     }
 }
 
-fn list(value: &Value) -> Result<&Vec<Value>> {
+fn list(value: &Value) -> PlanResult<&Vec<Value>> {
     value
         .as_array()
         .ok_or_else(|| format!("{value} is not a list"))
 }
 
-fn object(value: &Value) -> Result<&Map<String, Value>> {
+fn object(value: &Value) -> PlanResult<&Map<String, Value>> {
     value
         .as_object()
         .ok_or_else(|| format!("{value} is not a mapping"))
 }
 
-fn text(value: &Value) -> Result<&str> {
+fn text(value: &Value) -> PlanResult<&str> {
     value
         .as_str()
         .ok_or_else(|| format!("{value} is not a string"))
 }
 
-fn number(value: &Value) -> Result<f64> {
+fn number(value: &Value) -> PlanResult<f64> {
     value
         .as_f64()
         .ok_or_else(|| format!("{value} is not a number"))
 }
 
-fn count(value: &Value) -> Result<usize> {
+fn count(value: &Value) -> PlanResult<usize> {
     let count = value.as_u64().and_then(|count| usize::try_from(count).ok());
     count.ok_or_else(|| format!("{value} is not a count"))
 }
 
-fn literal(value: &Value) -> Result<Literal> {
+fn literal(value: &Value) -> PlanResult<PlanLiteral> {
     Ok(match value {
-        Value::Null => Literal::Null,
-        Value::Bool(value) => Literal::Bool(*value),
-        Value::Number(_) => Literal::Number(number(value)?),
-        Value::String(text) => Literal::String(text.as_str().into()),
+        Value::Null => PlanLiteral::Null,
+        Value::Bool(value) => PlanLiteral::Bool(*value),
+        Value::Number(_) => PlanLiteral::Number(number(value)?),
+        Value::String(text) => PlanLiteral::String(text.as_str().into()),
         other => return Err(format!("a plan cannot compare {other}")),
     })
 }
 
-fn types(value: &Value) -> Result<Types> {
+fn types(value: &Value) -> PlanResult<Types> {
     let words = match value {
         Value::Array(words) => words.as_slice(),
         one => std::slice::from_ref(one),

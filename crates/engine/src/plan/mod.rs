@@ -9,13 +9,13 @@ mod names;
 mod oracle;
 mod run;
 
-use names::Names;
-pub(super) use run::Run;
+use names::PropertyNames;
+pub(super) use run::PlanRun;
 
 use seaworthy_base::value::pattern::Pattern;
 
 /// Which schema a check came from: the caller's number for it.
-pub(super) type SchemaId = u32;
+pub(super) type SchemaNumber = u32;
 
 /// The index of a slot in its plan.
 type SlotId = u32;
@@ -26,22 +26,22 @@ const TARGET: SlotId = 0;
 /// Checks, grouped by the path that they apply to.
 #[derive(Debug)]
 pub(super) struct Plan {
-    slots: Vec<Slot>,
+    slots: Vec<PathSlot>,
 }
 
 /// One path of property names below the target.
 #[derive(Debug, Default)]
-struct Slot {
+struct PathSlot {
     /// The slots one property further.
-    children: Names,
-    checks: Vec<Check>,
+    children: PropertyNames,
+    checks: Vec<PlanCheck>,
     /// The plan for each item of a list at this path.
     items: Option<Box<Plan>>,
 }
 
 #[derive(Debug)]
-struct Check {
-    schema: SchemaId,
+struct PlanCheck {
+    schema: SchemaNumber,
     at: SlotId,
     op: Op,
 }
@@ -56,11 +56,11 @@ enum Op {
     /// `type`.
     Type(Types),
     /// `const`, `enum`.
-    OneOf(Vec<Literal>),
+    OneOf(Vec<PlanLiteral>),
     /// `pattern`.
     Pattern(Pattern),
     /// `minimum`, `maximum` and their exclusive forms.
-    Within(Bound, f64),
+    Within(NumberComparison, f64),
     /// `minLength`, `maxLength`: characters of a string.
     Length(Limit),
     /// `minProperties`, `maxProperties`.
@@ -68,11 +68,11 @@ enum Op {
     /// `minItems`, `maxItems`.
     Items(Limit),
     /// `not`.
-    Not(Vec<Check>),
+    Not(Vec<PlanCheck>),
     /// `anyOf`.
-    Any(Vec<Vec<Check>>),
+    Any(Vec<Vec<PlanCheck>>),
     /// `if`, `then`, `else`.
-    If(Vec<Check>, Vec<Check>, Vec<Check>),
+    If(Vec<PlanCheck>, Vec<PlanCheck>, Vec<PlanCheck>),
     /// `items` inside a conditional keyword.
     Each(Plan),
     /// `contains`.
@@ -106,7 +106,7 @@ impl Types {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-enum Literal {
+enum PlanLiteral {
     Null,
     Bool(bool),
     Number(f64),
@@ -114,7 +114,7 @@ enum Literal {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Bound {
+enum NumberComparison {
     AtLeast,
     AtMost,
     Above,

@@ -4,13 +4,13 @@ use super::SlotId;
 
 /// A hash table that grows until it has no collisions.
 #[derive(Debug, Default)]
-pub(super) struct Names {
+pub(super) struct PropertyNames {
     /// The buckets. Unused ones have an empty name.
     table: Vec<(Box<str>, SlotId)>,
     listed: Vec<(Box<str>, SlotId)>,
 }
 
-impl Names {
+impl PropertyNames {
     pub(super) fn is_empty(&self) -> bool {
         self.listed.is_empty()
     }
@@ -81,11 +81,11 @@ fn place(name: &str, size: usize) -> usize {
 
 #[cfg(test)]
 mod tests {
-    use super::Names;
+    use super::PropertyNames;
 
     #[test]
     fn every_name_finds_its_slot() {
-        let mut names = Names::default();
+        let mut names = PropertyNames::default();
         let words: Vec<String> = (1..200).map(|n| format!("field{n}")).collect();
         for (slot, word) in words.iter().enumerate() {
             names.add(word, slot as u32 + 1);

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use seaworthy_json_schema::{Failure, FailureKind, Schema};
+use seaworthy_json_schema::{FailureKind, Schema, SchemaFailure};
 use seaworthy_testing::{find_shared, workspace};
 use seaworthy_yaml::{Node, Syntax, Tree};
 use serde_json::{Value, json};
 use walkdir::WalkDir;
 
-use super::{Plan, Run};
+use super::{Plan, PlanRun};
 use crate::Rule;
 
 /// The number of documents to check. The weekly run raises it.
@@ -63,7 +63,7 @@ fn plan_and_json_schema_agree() {
 
 /// Compares the failures at one node; returns how many there were.
 fn compare(plan: &Plan, oracles: &[Schema], target: Node<'_>, text: &str) -> usize {
-    let mut run = Run::default();
+    let mut run = PlanRun::default();
     run.evaluate(plan, target, None);
     let ours: BTreeSet<_> = run
         .failures
@@ -83,7 +83,7 @@ fn compare(plan: &Plan, oracles: &[Schema], target: Node<'_>, text: &str) -> usi
     ours.len()
 }
 
-fn place(schema: u32, failure: &Failure<'_>) -> (u32, u32, String) {
+fn place(schema: u32, failure: &SchemaFailure<'_>) -> (u32, u32, String) {
     let why = match &failure.why {
         FailureKind::Missing(field) => format!("missing {field}"),
         FailureKind::Forbidden => "unwanted".to_owned(),

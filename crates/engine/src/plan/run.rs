@@ -3,22 +3,24 @@
 use std::borrow::Cow;
 
 use seaworthy_base::budget::Budget;
-use seaworthy_json_schema::{Failure, FailureKind};
+use seaworthy_json_schema::{FailureKind, SchemaFailure};
 use seaworthy_yaml::{Kind, Node, Scalar};
 
-use super::{Bound, Check, Literal, Op, Plan, SchemaId, SlotId, TARGET, Types};
+use super::{
+    NumberComparison, Op, Plan, PlanCheck, PlanLiteral, SchemaNumber, SlotId, TARGET, Types,
+};
 
 /// Buffers that are reused for each target.
 #[derive(Debug, Default)]
-pub(crate) struct Run<'b, 't> {
+pub(crate) struct PlanRun<'b, 't> {
     /// If it runs out, the results are meaningless.
     budget: Option<&'b Budget>,
     /// The values of the slots, as a stack of the plans being evaluated.
-    values: Vec<Option<Place<'t>>>,
+    values: Vec<Option<NodeOrKey<'t>>>,
     /// The pod's security context, which the next target inherits.
     inherited: Option<Node<'t>>,
     /// Every failure, with the schema it breaks.
-    pub(crate) failures: Vec<(SchemaId, Failure<'t>)>,
+    pub(crate) failures: Vec<(SchemaNumber, SchemaFailure<'t>)>,
 }
 
 /// The fields that a container's security context shares with its pod's (`PodSecurityContext` in `k8s.io/api/core/v1`).
@@ -34,14 +36,14 @@ const INHERITED: &[&str] = &[
 
 /// A node or a key. A key is always a string.
 #[derive(Clone, Copy, Debug)]
-struct Place<'t> {
+struct NodeOrKey<'t> {
     node: Node<'t>,
     is_key: bool,
     /// Whether this is a container in place of its missing security context. Only missing fields are reported then.
     is_stand_in: bool,
 }
 
-impl<'t> Place<'t> {
+impl<'t> NodeOrKey<'t> {
     fn of(node: Node<'t>) -> Self {
         Self {
             node,
@@ -51,7 +53,7 @@ impl<'t> Place<'t> {
     }
 }
 
-impl<'b, 't> Run<'b, 't> {
+impl<'b, 't> PlanRun<'b, 't> {
     /// Creates a run that counts its work.
     pub(crate) fn within(budget: &'b Budget) -> Self {
         Self {
@@ -73,15 +75,15 @@ impl<'b, 't> Run<'b, 't> {
     }
 
     fn evaluate_part(&mut self, plan: &Plan, node: Node<'t>) {
-        self.evaluate_place(plan, Place::of(node));
+        self.evaluate_place(plan, NodeOrKey::of(node));
     }
 
     /// Whether a target satisfies the plan.
     pub(crate) fn matches(&mut self, plan: &Plan, node: Node<'t>) -> bool {
-        self.fits(plan, Place::of(node))
+        self.fits(plan, NodeOrKey::of(node))
     }
 
-    fn evaluate_place(&mut self, plan: &Plan, target: Place<'t>) {
+    fn evaluate_place(&mut self, plan: &Plan, target: NodeOrKey<'t>) {
         if !self.spend(|| plan.slots.len()) {
             return;
         }
@@ -103,7 +105,7 @@ impl<'b, 't> Run<'b, 't> {
     }
 
     /// Fills the slots.
-    fn load(&mut self, plan: &Plan, target: Place<'t>) -> usize {
+    fn load(&mut self, plan: &Plan, target: NodeOrKey<'t>) -> usize {
         let base = self.values.len();
         self.values.resize(base + plan.slots.len(), None);
         self.values[base] = Some(target);
@@ -131,12 +133,12 @@ impl<'b, 't> Run<'b, 't> {
                 continue;
             };
             if self.values[base + child as usize].is_none() {
-                self.values[base + child as usize] = Some(Place::of(entry));
+                self.values[base + child as usize] = Some(NodeOrKey::of(entry));
                 self.walk(plan, child, base, entry);
             }
         }
         let own = &mut self.values[base + slot as usize];
-        *own = own.or(target.map(|target| Place {
+        *own = own.or(target.map(|target| NodeOrKey {
             is_stand_in: true,
             ..target
         }));
@@ -152,12 +154,12 @@ impl<'b, 't> Run<'b, 't> {
             let Some(child) = entry.key_text().and_then(|name| children.get(&name)) else {
                 continue;
             };
-            self.values[base + child as usize] = Some(Place::of(entry));
+            self.values[base + child as usize] = Some(NodeOrKey::of(entry));
             self.walk(plan, child, base, entry);
         }
     }
 
-    fn report(&mut self, check: &Check, base: usize, place: Place<'t>) {
+    fn report(&mut self, check: &PlanCheck, base: usize, place: NodeOrKey<'t>) {
         if !self.spend(|| steps(&check.op, place)) {
             return;
         }
@@ -207,12 +209,13 @@ impl<'b, 't> Run<'b, 't> {
         }
     }
 
-    fn fail(&mut self, check: &Check, node: Node<'t>, why: FailureKind) {
-        self.failures.push((check.schema, Failure { node, why }));
+    fn fail(&mut self, check: &PlanCheck, node: Node<'t>, why: FailureKind) {
+        self.failures
+            .push((check.schema, SchemaFailure { node, why }));
     }
 
     /// Whether all checks pass.
-    fn all(&mut self, checks: &[Check], base: usize) -> bool {
+    fn all(&mut self, checks: &[PlanCheck], base: usize) -> bool {
         checks
             .iter()
             .all(|check| match self.values[base + check.at as usize] {
@@ -222,7 +225,7 @@ impl<'b, 't> Run<'b, 't> {
     }
 
     /// Whether a target satisfies a plan. Records no failures.
-    fn fits(&mut self, plan: &Plan, target: Place<'t>) -> bool {
+    fn fits(&mut self, plan: &Plan, target: NodeOrKey<'t>) -> bool {
         if !self.spend(|| plan.slots.len()) {
             return false;
         }
@@ -246,22 +249,23 @@ impl<'b, 't> Run<'b, 't> {
     }
 
     fn items_fit(&mut self, plan: &Plan, node: Node<'t>) -> bool {
-        node.items().all(|node| self.fits(plan, Place::of(node)))
+        node.items()
+            .all(|node| self.fits(plan, NodeOrKey::of(node)))
     }
 
     fn key_fits(&mut self, plan: &Plan, entry: Node<'t>) -> bool {
         entry.key().is_none_or(|node| {
             self.fits(
                 plan,
-                Place {
+                NodeOrKey {
                     is_key: true,
-                    ..Place::of(node)
+                    ..NodeOrKey::of(node)
                 },
             )
         })
     }
 
-    fn test(&mut self, op: &Op, base: usize, place: Place<'t>) -> bool {
+    fn test(&mut self, op: &Op, base: usize, place: NodeOrKey<'t>) -> bool {
         let node = place.node;
         match op {
             _ if !self.spend(|| steps(op, place)) => false,
@@ -302,18 +306,20 @@ impl<'b, 't> Run<'b, 't> {
             Op::Each(plan) => self.items_fit(plan, node),
             Op::Contains(plan) => {
                 node.kind() != Kind::Sequence
-                    || node.items().any(|node| self.fits(plan, Place::of(node)))
+                    || node
+                        .items()
+                        .any(|node| self.fits(plan, NodeOrKey::of(node)))
             }
             Op::Keys(plan) => entries(node).all(|entry| self.key_fits(plan, entry)),
             Op::Others(known, plan) => {
-                others(node, known).all(|node| self.fits(plan, Place::of(node)))
+                others(node, known).all(|node| self.fits(plan, NodeOrKey::of(node)))
             }
         }
     }
 }
 
 /// The work of one keyword, without that of the schemas in it.
-fn steps(op: &Op, place: Place<'_>) -> usize {
+fn steps(op: &Op, place: NodeOrKey<'_>) -> usize {
     let node = place.node;
     let length = if node.kind() == Kind::Scalar {
         node.raw().len()
@@ -347,7 +353,7 @@ fn others<'t>(node: Node<'t>, known: &[Box<str>]) -> impl Iterator<Item = Node<'
     })
 }
 
-fn scalar(place: Place<'_>) -> Option<Scalar<'_>> {
+fn scalar(place: NodeOrKey<'_>) -> Option<Scalar<'_>> {
     match (place.is_key, place.node.kind()) {
         (true, _) => Some(Scalar::Str(place.node.text())),
         (false, Kind::Scalar) => Some(place.node.scalar()),
@@ -355,14 +361,14 @@ fn scalar(place: Place<'_>) -> Option<Scalar<'_>> {
     }
 }
 
-fn string(place: Place<'_>) -> Option<Cow<'_, str>> {
+fn string(place: NodeOrKey<'_>) -> Option<Cow<'_, str>> {
     match scalar(place)? {
         Scalar::Str(text) => Some(text),
         _ => None,
     }
 }
 
-fn number(place: Place<'_>) -> Option<f64> {
+fn number(place: NodeOrKey<'_>) -> Option<f64> {
     match scalar(place)? {
         Scalar::Int(value) => Some(value as f64),
         Scalar::UInt(value) => Some(value as f64),
@@ -371,26 +377,26 @@ fn number(place: Place<'_>) -> Option<f64> {
     }
 }
 
-fn within(number: f64, bound: Bound, limit: f64) -> bool {
+fn within(number: f64, bound: NumberComparison, limit: f64) -> bool {
     match bound {
-        Bound::AtLeast => number >= limit,
-        Bound::AtMost => number <= limit,
-        Bound::Above => number > limit,
-        Bound::Below => number < limit,
+        NumberComparison::AtLeast => number >= limit,
+        NumberComparison::AtMost => number <= limit,
+        NumberComparison::Above => number > limit,
+        NumberComparison::Below => number < limit,
     }
 }
 
-fn equals(place: Place<'_>, literal: &Literal) -> bool {
+fn equals(place: NodeOrKey<'_>, literal: &PlanLiteral) -> bool {
     match (literal, scalar(place)) {
-        (Literal::Null, Some(Scalar::Null)) => true,
-        (Literal::Bool(expected), Some(Scalar::Bool(value))) => *expected == value,
-        (Literal::String(expected), Some(Scalar::Str(text))) => **expected == *text,
-        (Literal::Number(expected), _) => number(place) == Some(*expected),
+        (PlanLiteral::Null, Some(Scalar::Null)) => true,
+        (PlanLiteral::Bool(expected), Some(Scalar::Bool(value))) => *expected == value,
+        (PlanLiteral::String(expected), Some(Scalar::Str(text))) => **expected == *text,
+        (PlanLiteral::Number(expected), _) => number(place) == Some(*expected),
         _ => false,
     }
 }
 
-fn type_of(place: Place<'_>) -> Types {
+fn type_of(place: NodeOrKey<'_>) -> Types {
     match scalar(place) {
         Some(Scalar::Null) => Types::NULL,
         Some(Scalar::Bool(_)) => Types::BOOLEAN,
@@ -407,7 +413,7 @@ fn type_of(place: Place<'_>) -> Types {
 mod tests {
     use serde_json::json;
 
-    use super::Run;
+    use super::PlanRun;
     use crate::plan::Plan;
     use seaworthy_json_schema::FailureKind;
     use seaworthy_yaml::{Node, Tree};
@@ -458,7 +464,7 @@ mod tests {
                 .get("containers")
                 .and_then(|containers| containers.items().next())
                 .unwrap();
-            let mut run = Run::default();
+            let mut run = PlanRun::default();
             run.evaluate(&plan, container, pod.get("securityContext"));
             let found = run.failures.first().map(|(_, failure)| match &failure.why {
                 FailureKind::Missing(field) => {

@@ -2,11 +2,11 @@
 
 use seaworthy_base::span::Span;
 
-use super::exec::Engine;
+use super::exec::Executor;
 use super::functions::{Call, Dialect, Function, method};
-use super::scope::{Executed, Scope};
-use super::syntax::{Base, Operand, Pipeline};
-use super::value::{Data, ListKind, MapKind, Value};
+use super::scope::{Executed, RunningTemplate};
+use super::syntax::{Operand, OperandBase, Pipeline};
+use super::value::{GoData, GoValue, ListKind, MapKind};
 use super::variation::{
     Variation, {self},
 };
@@ -17,16 +17,16 @@ const CALL_STEPS: usize = 4;
 
 /// An operand with what it is applied to.
 #[derive(Clone, Copy)]
-struct Command<'c, 'a> {
+struct TemplateCommand<'c, 'a> {
     head: &'c Operand,
     arguments: &'c [Operand],
     /// The result of the previous command.
-    piped: Option<Value<'a>>,
-    dot: Value<'a>,
+    piped: Option<GoValue<'a>>,
+    dot: GoValue<'a>,
 }
 
-impl<'c, 'a> Command<'c, 'a> {
-    fn bare(head: &'c Operand, dot: Value<'a>) -> Self {
+impl<'c, 'a> TemplateCommand<'c, 'a> {
+    fn bare(head: &'c Operand, dot: GoValue<'a>) -> Self {
         Self {
             head,
             arguments: &[],
@@ -51,13 +51,13 @@ impl<'c, 'a> Command<'c, 'a> {
     }
 }
 
-impl<'a> Engine<'a> {
+impl<'a> Executor<'a> {
     pub(super) fn pipeline(
         &mut self,
-        scope: &mut Scope<'_, 'a>,
+        scope: &mut RunningTemplate<'_, 'a>,
         pipeline: &Pipeline,
-        dot: Value<'a>,
-    ) -> Executed<Value<'a>> {
+        dot: GoValue<'a>,
+    ) -> Executed<GoValue<'a>> {
         self.depth += 1;
         self.check_limits(scope, pipeline.span)?;
         let mut piped = None;
@@ -66,12 +66,12 @@ impl<'a> Engine<'a> {
             .iter()
             .filter_map(|command| command.split_first())
         {
-            if matches!(head.base, Base::Nil) {
+            if matches!(head.base, OperandBase::Nil) {
                 return Err(scope.fail(head.span, "nil is not a command"));
             }
             let value = self.command(
                 scope,
-                &Command {
+                &TemplateCommand {
                     head,
                     arguments,
                     piped,
@@ -79,7 +79,7 @@ impl<'a> Engine<'a> {
                 },
             )?;
             piped = Some(if value.is_nil() {
-                Data::Invalid.at(value.source)
+                GoData::Invalid.at(value.source)
             } else {
                 value
             });
@@ -99,9 +99,9 @@ impl<'a> Engine<'a> {
     /// Evaluates a command. Its result varies as much as anything that it reads.
     fn command(
         &mut self,
-        scope: &mut Scope<'_, 'a>,
-        command: &Command<'_, 'a>,
-    ) -> Executed<Value<'a>> {
+        scope: &mut RunningTemplate<'_, 'a>,
+        command: &TemplateCommand<'_, 'a>,
+    ) -> Executed<GoValue<'a>> {
         let outer = self
             .heap
             .variation
@@ -115,33 +115,33 @@ impl<'a> Engine<'a> {
 
     fn evaluate(
         &mut self,
-        scope: &mut Scope<'_, 'a>,
-        command: &Command<'_, 'a>,
-    ) -> Executed<Value<'a>> {
+        scope: &mut RunningTemplate<'_, 'a>,
+        command: &TemplateCommand<'_, 'a>,
+    ) -> Executed<GoValue<'a>> {
         let (head, dot) = (command.head, command.dot);
         self.heap
             .spend_bytes(scope.variables.len() + (head.span.end - head.base_end) as usize);
         let base = match &head.base {
-            Base::Function(function) if !head.has_fields() => {
+            OperandBase::Function(function) if !head.has_fields() => {
                 return self.call(scope, function, None, command);
             }
-            Base::Function(function) => {
-                self.call(scope, function, None, &Command::bare(head, dot))?
+            OperandBase::Function(function) => {
+                self.call(scope, function, None, &TemplateCommand::bare(head, dot))?
             }
-            Base::Dot => dot,
-            Base::Variable => *scope.variable(Span {
+            OperandBase::Dot => dot,
+            OperandBase::Variable => *scope.variable(Span {
                 end: head.base_end,
                 ..head.span
             })?,
-            Base::Pipeline(pipeline) => self.pipeline(scope, pipeline, dot)?,
-            Base::Nil => Data::Invalid.at(scope.source(head.span)),
-            Base::Bool(value) => Data::Bool(*value).at(scope.source(head.span)),
-            Base::Int(value) => Data::Int(*value).at(scope.source(head.span)),
-            Base::Float(value) => Data::Float(*value).at(scope.source(head.span)),
-            Base::Str(None) if head.span.len() > 2 => {
+            OperandBase::Pipeline(pipeline) => self.pipeline(scope, pipeline, dot)?,
+            OperandBase::Nil => GoData::Invalid.at(scope.source(head.span)),
+            OperandBase::Bool(value) => GoData::Bool(*value).at(scope.source(head.span)),
+            OperandBase::Int(value) => GoData::Int(*value).at(scope.source(head.span)),
+            OperandBase::Float(value) => GoData::Float(*value).at(scope.source(head.span)),
+            OperandBase::Str(None) if head.span.len() > 2 => {
                 self.heap.slice(&scope.unit.text, head.inner().range())
             }
-            Base::Str(text) => self.heap.str(
+            OperandBase::Str(text) => self.heap.str(
                 self.heap.alloc_str(text.as_deref().unwrap_or_default()),
                 scope.source(head.span),
             ),
@@ -163,11 +163,14 @@ impl<'a> Engine<'a> {
 
     fn fields(
         &mut self,
-        scope: &mut Scope<'_, 'a>,
-        mut value: Value<'a>,
-        command: &Command<'_, 'a>,
-    ) -> Executed<Value<'a>> {
-        let (span, bare) = (command.head.span, Command::bare(command.head, command.dot));
+        scope: &mut RunningTemplate<'_, 'a>,
+        mut value: GoValue<'a>,
+        command: &TemplateCommand<'_, 'a>,
+    ) -> Executed<GoValue<'a>> {
+        let (span, bare) = (
+            command.head.span,
+            TemplateCommand::bare(command.head, command.dot),
+        );
         let mut names = command
             .head
             .fields(scope.unit.text.text)
@@ -196,19 +199,19 @@ impl<'a> Engine<'a> {
             };
             let found = match value.data {
                 _ if value.is_unknown() => Ok(self.unknown(value.source)),
-                Data::Invalid => Ok(value),
-                Data::Nil => Err(format!("nil pointer evaluating interface {{}}.{name}")),
-                Data::Map(_) if command.count() > 0 => {
+                GoData::Invalid => Ok(value),
+                GoData::Nil => Err(format!("nil pointer evaluating interface {{}}.{name}")),
+                GoData::Map(_) if command.count() > 0 => {
                     Err(format!("{name} is not a method but has arguments"))
                 }
-                Data::Map(map) => match map.get(name) {
+                GoData::Map(map) => match map.get(name) {
                     Some(found) => Ok(found),
                     None if value.as_map().is_none() => Err(no_field()),
                     None if map.is_incomplete.get() => Ok(self.unknown(scope.source(span))),
                     None if self.missing_key_is_error => {
                         Err(format!("map has no entry for key {name:?}"))
                     }
-                    None if self.dialect == Dialect::ArgoCd => Ok(Data::Invalid.into()),
+                    None if self.dialect == Dialect::ArgoCd => Ok(GoData::Invalid.into()),
                     None => Ok(map.zero()),
                 },
                 _ => Err(no_field()),
@@ -225,11 +228,11 @@ impl<'a> Engine<'a> {
     /// Calls a function, or a method with its receiver as the first argument.
     fn call(
         &mut self,
-        scope: &mut Scope<'_, 'a>,
+        scope: &mut RunningTemplate<'_, 'a>,
         function: &Function,
-        receiver: Option<Value<'a>>,
-        command: &Command<'_, 'a>,
-    ) -> Executed<Value<'a>> {
+        receiver: Option<GoValue<'a>>,
+        command: &TemplateCommand<'_, 'a>,
+    ) -> Executed<GoValue<'a>> {
         let (name, span) = (function.name, command.span());
         function
             .check_count(command.count())
@@ -241,7 +244,7 @@ impl<'a> Engine<'a> {
         let mut args = Vec::with_capacity(command.count() + 1);
         args.extend(receiver);
         for (index, operand) in command.arguments.iter().enumerate() {
-            let value = self.command(scope, &Command::bare(operand, command.dot))?;
+            let value = self.command(scope, &TemplateCommand::bare(operand, command.dot))?;
             let parameter = function.parameter(index);
             let value = constant(parameter, operand, scope.slice(operand.span), value)
                 .map_err(|message| scope.fail(operand.span, message))?;
@@ -280,7 +283,7 @@ impl<'a> Engine<'a> {
             site,
         });
         self.check_limits(scope, span)?;
-        let variation = variation::of_call(name, &args, self.heap.variation.get());
+        let variation = variation::call_variation(name, &args, self.heap.variation.get());
         self.heap.vary(variation);
         if variation::is_mutation(name) {
             self.mutations += 1;
@@ -288,7 +291,7 @@ impl<'a> Engine<'a> {
             if args[1..]
                 .iter()
                 .take(if name == "set" { 1 } else { usize::MAX })
-                .any(Value::varies)
+                .any(GoValue::varies)
             {
                 self.undecided_at(scope, span);
             }
@@ -321,18 +324,18 @@ impl<'a> Engine<'a> {
 
     fn short_circuit(
         &mut self,
-        scope: &mut Scope<'_, 'a>,
+        scope: &mut RunningTemplate<'_, 'a>,
         stop_at: bool,
-        command: &Command<'_, 'a>,
-    ) -> Executed<Value<'a>> {
-        let mut value = Value::default();
+        command: &TemplateCommand<'_, 'a>,
+    ) -> Executed<GoValue<'a>> {
+        let mut value = GoValue::default();
         for (index, operand) in command.arguments.iter().enumerate() {
-            value = self.command(scope, &Command::bare(operand, command.dot))?;
+            value = self.command(scope, &TemplateCommand::bare(operand, command.dot))?;
             if value.varies() && index + 1 < command.count() {
                 self.heap.vary(Variation::Any);
                 // A later operand can change a map.
                 let mut later = command.arguments[index + 1..].iter();
-                if later.any(|operand| matches!(operand.base, Base::Pipeline(_))) {
+                if later.any(|operand| matches!(operand.base, OperandBase::Pipeline(_))) {
                     self.undecided_at(scope, command.span());
                 }
             }
@@ -346,26 +349,26 @@ impl<'a> Engine<'a> {
     /// Checks the type of an argument, and pays for reading it.
     fn argument(
         &self,
-        scope: &Scope<'_, 'a>,
+        scope: &RunningTemplate<'_, 'a>,
         span: Span,
         parameter: u8,
-        value: Value<'a>,
-    ) -> Executed<Value<'a>> {
-        if parameter == b'd' || matches!(value.data, Data::Str(_) | Data::Bytes(_)) {
+        value: GoValue<'a>,
+    ) -> Executed<GoValue<'a>> {
+        if parameter == b'd' || matches!(value.data, GoData::Str(_) | GoData::Bytes(_)) {
             self.heap.spend_walk(value, 0);
         }
         let expected = Function::type_name(parameter);
         let message = match (parameter, value.data) {
-            (b'a' | b'd', Data::Invalid) => return Ok(Data::Nil.at(value.source)),
-            (b'a' | b'd', _) | (b's', Data::Str(_)) => return Ok(value),
-            (b'm', Data::Invalid) => return Ok(self.heap.map(MapKind::Nil, []).into()),
-            (b'l', Data::Invalid) => return Ok(self.heap.list(ListKind::Nil, []).into()),
-            (b'm', Data::Map(map)) if matches!(map.kind.get(), MapKind::Values(_)) => {
+            (b'a' | b'd', GoData::Invalid) => return Ok(GoData::Nil.at(value.source)),
+            (b'a' | b'd', _) | (b's', GoData::Str(_)) => return Ok(value),
+            (b'm', GoData::Invalid) => return Ok(self.heap.map(MapKind::Nil, []).into()),
+            (b'l', GoData::Invalid) => return Ok(self.heap.list(ListKind::Nil, []).into()),
+            (b'm', GoData::Map(map)) if matches!(map.kind.get(), MapKind::Values(_)) => {
                 return Ok(value);
             }
             _ if value.type_name() == expected => return Ok(value),
-            (_, Data::Invalid) => format!("invalid value; expected {expected}"),
-            (_, Data::Nil) => {
+            (_, GoData::Invalid) => format!("invalid value; expected {expected}"),
+            (_, GoData::Nil) => {
                 format!("wrong type for value; expected {expected}; got interface {{}}")
             }
             _ => format!(
@@ -384,21 +387,27 @@ fn constant<'a>(
     parameter: u8,
     operand: &Operand,
     text: &str,
-    value: Value<'a>,
-) -> Result<Value<'a>, String> {
+    value: GoValue<'a>,
+) -> Result<GoValue<'a>, String> {
     match (parameter, &operand.base) {
         (b'a' | b'd', _)
-        | (_, Base::Dot | Base::Variable | Base::Function(_) | Base::Pipeline(_))
-        | (b's', Base::Str(_))
-        | (b'i', Base::Int(_))
-        | (b'f', Base::Float(_))
-        | (b'b', Base::Bool(_))
-        | (b'm' | b'l', Base::Nil) => Ok(value),
-        (b'i', Base::Float(number)) if number.fract() == 0.0 => {
-            Ok(Data::Int(*number as i64).at(value.source))
+        | (
+            _,
+            OperandBase::Dot
+            | OperandBase::Variable
+            | OperandBase::Function(_)
+            | OperandBase::Pipeline(_),
+        )
+        | (b's', OperandBase::Str(_))
+        | (b'i', OperandBase::Int(_))
+        | (b'f', OperandBase::Float(_))
+        | (b'b', OperandBase::Bool(_))
+        | (b'm' | b'l', OperandBase::Nil) => Ok(value),
+        (b'i', OperandBase::Float(number)) if number.fract() == 0.0 => {
+            Ok(GoData::Int(*number as i64).at(value.source))
         }
-        (b'f', Base::Int(number)) => Ok(Data::Float(*number as f64).at(value.source)),
-        (_, Base::Nil) => Err(format!(
+        (b'f', OperandBase::Int(number)) => Ok(GoData::Float(*number as f64).at(value.source)),
+        (_, OperandBase::Nil) => Err(format!(
             "cannot assign nil to {}",
             Function::type_name(parameter)
         )),

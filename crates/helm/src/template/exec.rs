@@ -10,10 +10,10 @@ use super::format;
 use super::functions::{Dialect, Effects};
 use super::heap::Heap;
 use super::parse::{SyntaxError, parse};
-use super::scope::{Executed, Scope};
-use super::syntax::{Branch, Node, Pipeline, Template};
-use super::text::{Role, Source, Text, TextBuilder, to_bytes};
-use super::value::{Data, Value};
+use super::scope::{Executed, RunningTemplate};
+use super::syntax::{Branch, Pipeline, Template, TemplateNode};
+use super::text::{SourceRole, TextBuilder, TextSource, TracedText, to_bytes};
+use super::value::{GoData, GoValue};
 use super::variation::{Variation, are_blank};
 use crate::ErrorKind;
 
@@ -22,26 +22,26 @@ const MAX_DEPTH: usize = 5000;
 const NO_VALUE: &str = "<no value>";
 
 /// A parsed text: a file, or the argument of `tpl`.
-pub(crate) struct Unit<'a> {
+pub(crate) struct ParsedTemplate<'a> {
     pub name: &'a str,
-    pub text: Text<'a>,
+    pub text: TracedText<'a>,
     pub template: Arc<Template>,
 }
 
 /// An action or call through which text was printed. Frames are numbered from 1.
 #[derive(Clone, Copy)]
-pub(crate) struct Frame {
-    pub source: Source,
+pub(crate) struct CallFrame {
+    pub source: TextSource,
     /// The enclosing call; 0 for none.
     pub parent: u32,
 }
 
 /// A unit and one of its definitions, or its body.
-type Named<'a> = (Rc<Unit<'a>>, Option<usize>);
+type NamedTemplate<'a> = (Rc<ParsedTemplate<'a>>, Option<usize>);
 
 /// A set of templates and the state of their execution.
-pub(crate) struct Engine<'a> {
-    pub frames: Vec<Frame>,
+pub(crate) struct Executor<'a> {
+    pub frames: Vec<CallFrame>,
     pub effects: Effects,
     /// Whether an undefined template yields a placeholder, because a dependency is missing.
     pub has_missing_templates: bool,
@@ -53,13 +53,13 @@ pub(crate) struct Engine<'a> {
     /// Whether a value with `${` has a variable that only the cluster knows.
     pub has_variables: bool,
     /// The first expression whose outcome might differ in a real installation, and change more than characters.
-    pub undecided: Option<Source>,
+    pub undecided: Option<TextSource>,
     /// How often a map was changed.
     pub(super) mutations: usize,
     pub(super) heap: &'a Heap,
     pub(super) dialect: Dialect,
     pub(super) depth: usize,
-    named: FxHashMap<&'a str, Named<'a>>,
+    named: FxHashMap<&'a str, NamedTemplate<'a>>,
 }
 
 #[derive(PartialEq)]
@@ -69,7 +69,7 @@ enum Flow {
     Continue,
 }
 
-impl<'a> Engine<'a> {
+impl<'a> Executor<'a> {
     pub(crate) fn new(heap: &'a Heap, dialect: Dialect) -> Self {
         Self {
             frames: Vec::new(),
@@ -89,7 +89,7 @@ impl<'a> Engine<'a> {
     }
 
     /// Adds a unit and its definitions, which replace earlier ones of the same name.
-    pub(crate) fn add(&mut self, unit: Unit<'a>) -> Result<(), SyntaxError> {
+    pub(crate) fn add(&mut self, unit: ParsedTemplate<'a>) -> Result<(), SyntaxError> {
         let mut calls = unit.template.dialect_calls.iter();
         if let Some((span, function)) =
             calls.find(|(_, function)| function.dialect != Some(self.dialect))
@@ -115,7 +115,7 @@ impl<'a> Engine<'a> {
     }
 
     /// Executes a unit that was added.
-    pub(crate) fn execute(&mut self, name: &str, dot: Value<'a>) -> Executed<TextBuilder> {
+    pub(crate) fn execute(&mut self, name: &str, dot: GoValue<'a>) -> Executed<TextBuilder> {
         self.depth = 0;
         let out = self.run(name, dot, 0)?;
         Ok(if self.dialect == Dialect::ArgoCd {
@@ -125,18 +125,18 @@ impl<'a> Engine<'a> {
         })
     }
 
-    fn run(&mut self, name: &str, dot: Value<'a>, frame: u32) -> Executed<TextBuilder> {
+    fn run(&mut self, name: &str, dot: GoValue<'a>, frame: u32) -> Executed<TextBuilder> {
         let mut out = TextBuilder::default();
         if let Some((unit, index)) = self.named.get(name).cloned() {
             let body = index.map_or(&unit.template.body, |index| {
                 &unit.template.definitions[index].body
             });
             let dot = if dot.is_nil() {
-                Data::Invalid.at(dot.source)
+                GoData::Invalid.at(dot.source)
             } else {
                 dot
             };
-            let mut scope = Scope {
+            let mut scope = RunningTemplate {
                 unit: &unit,
                 root: dot,
                 variables: Vec::new(),
@@ -148,21 +148,22 @@ impl<'a> Engine<'a> {
         Ok(out)
     }
 
-    pub(super) fn unknown(&mut self, source: Source) -> Value<'a> {
+    pub(super) fn unknown(&mut self, source: TextSource) -> GoValue<'a> {
         self.unknowns += 1;
-        self.heap.str(crate::UNKNOWN, source.with_role(Role::Gap))
+        self.heap
+            .str(crate::UNKNOWN, source.with_role(SourceRole::Gap))
     }
 
-    fn frame(&mut self, scope: &Scope<'_, 'a>, span: Span) -> u32 {
+    fn frame(&mut self, scope: &RunningTemplate<'_, 'a>, span: Span) -> u32 {
         self.heap.spend(4);
-        self.frames.push(Frame {
+        self.frames.push(CallFrame {
             source: scope.source(span),
             parent: scope.frame,
         });
         self.frames.len() as u32
     }
 
-    pub(super) fn check_limits(&self, scope: &Scope<'_, 'a>, span: Span) -> Executed<()> {
+    pub(super) fn check_limits(&self, scope: &RunningTemplate<'_, 'a>, span: Span) -> Executed<()> {
         if self.depth > MAX_DEPTH {
             return Err(scope.fail(span, "templates include each other without end"));
         }
@@ -177,12 +178,12 @@ impl<'a> Engine<'a> {
     /// Runs a named template for `include` or `template`; `caller` is empty for the latter.
     pub(super) fn include(
         &mut self,
-        scope: &Scope<'_, 'a>,
+        scope: &RunningTemplate<'_, 'a>,
         span: Span,
         caller: &str,
         name: &str,
-        dot: Value<'a>,
-    ) -> Executed<Value<'a>> {
+        dot: GoValue<'a>,
+    ) -> Executed<GoValue<'a>> {
         if !self.named.contains_key(name) {
             return match caller {
                 _ if self.has_missing_templates => Ok(self.unknown(scope.source(span))),
@@ -208,11 +209,11 @@ impl<'a> Engine<'a> {
 
     pub(super) fn tpl(
         &mut self,
-        scope: &Scope<'_, 'a>,
+        scope: &RunningTemplate<'_, 'a>,
         span: Span,
-        source: Value<'a>,
-        dot: Value<'a>,
-    ) -> Executed<Value<'a>> {
+        source: GoValue<'a>,
+        dot: GoValue<'a>,
+    ) -> Executed<GoValue<'a>> {
         let text = source.as_text().unwrap_or_default();
         if !text.text.contains("{{") && !text.text.contains(NO_VALUE) {
             return Ok(source);
@@ -236,7 +237,7 @@ impl<'a> Engine<'a> {
         // Its definitions are visible only inside it.
         let outer = (!template.definitions.is_empty() && self.heap.spend(4 * self.named.len()))
             .then(|| self.named.clone());
-        self.add(Unit {
+        self.add(ParsedTemplate {
             name: "gotpl",
             text,
             template,
@@ -251,16 +252,16 @@ impl<'a> Engine<'a> {
 
     fn nodes(
         &mut self,
-        scope: &mut Scope<'_, 'a>,
-        nodes: &[Node],
-        dot: Value<'a>,
+        scope: &mut RunningTemplate<'_, 'a>,
+        nodes: &[TemplateNode],
+        dot: GoValue<'a>,
         out: &mut TextBuilder,
     ) -> Executed<Flow> {
         self.depth += 1;
         let mut flow = Flow::Next;
         for (index, node) in nodes.iter().enumerate() {
             match node {
-                Node::Text(span) => {
+                TemplateNode::Text(span) => {
                     let text = &scope.unit.text;
                     self.write(
                         out,
@@ -270,14 +271,16 @@ impl<'a> Engine<'a> {
                         scope.frame,
                     );
                 }
-                Node::Action(pipeline) => self.action(scope, pipeline, dot, out)?,
-                Node::If(branch) | Node::With(branch) | Node::Range(branch) => {
+                TemplateNode::Action(pipeline) => self.action(scope, pipeline, dot, out)?,
+                TemplateNode::If(branch)
+                | TemplateNode::With(branch)
+                | TemplateNode::Range(branch) => {
                     let outer = scope.variables.len();
                     let value = self.pipeline(scope, &branch.pipeline, dot)?;
                     // If the whole file is optional and is rendered, no other outcome has anything to check.
                     let is_whole_file = value.varies()
                         && self.depth == 1
-                        && matches!(node, Node::If(_))
+                        && matches!(node, TemplateNode::If(_))
                         && value.is_true()
                         && out.text.trim().is_empty()
                         && are_blank(&branch.otherwise, scope)
@@ -288,9 +291,9 @@ impl<'a> Engine<'a> {
                             self.unknowns += 1;
                             Flow::Next
                         }
-                        Node::Range(_) => self.range(scope, branch, value, dot, out)?,
+                        TemplateNode::Range(_) => self.range(scope, branch, value, dot, out)?,
                         _ if !value.is_true() => self.nodes(scope, &branch.otherwise, dot, out)?,
-                        Node::With(_) => self.nodes(scope, &branch.body, value, out)?,
+                        TemplateNode::With(_) => self.nodes(scope, &branch.body, value, out)?,
                         _ => self.nodes(scope, &branch.body, dot, out)?,
                     };
                     if value.varies() && !(is_whole_file && self.mutations == mutations) {
@@ -298,7 +301,7 @@ impl<'a> Engine<'a> {
                     }
                     scope.variables.truncate(outer);
                 }
-                Node::Template {
+                TemplateNode::Template {
                     span,
                     name,
                     argument,
@@ -313,8 +316,8 @@ impl<'a> Engine<'a> {
                         .unwrap_or_default();
                     self.write(out, text.text, &text, 0, scope.frame);
                 }
-                Node::Break => flow = Flow::Break,
-                Node::Continue => flow = Flow::Continue,
+                TemplateNode::Break => flow = Flow::Break,
+                TemplateNode::Continue => flow = Flow::Continue,
             }
             if flow != Flow::Next {
                 break;
@@ -324,7 +327,14 @@ impl<'a> Engine<'a> {
         Ok(flow)
     }
 
-    fn write(&self, out: &mut TextBuilder, part: &str, model: &Text<'_>, start: usize, frame: u32) {
+    fn write(
+        &self,
+        out: &mut TextBuilder,
+        part: &str,
+        model: &TracedText<'_>,
+        start: usize,
+        frame: u32,
+    ) {
         let before = out.size();
         out.push_like(part, model, start, frame);
         self.heap.spend_bytes(if out.is_full() {
@@ -336,9 +346,9 @@ impl<'a> Engine<'a> {
 
     fn action(
         &mut self,
-        scope: &mut Scope<'_, 'a>,
+        scope: &mut RunningTemplate<'_, 'a>,
         pipeline: &Pipeline,
-        dot: Value<'a>,
+        dot: GoValue<'a>,
         out: &mut TextBuilder,
     ) -> Executed<()> {
         let value = self.pipeline(scope, pipeline, dot)?;
@@ -348,7 +358,7 @@ impl<'a> Engine<'a> {
                 self.undecided_at(scope, pipeline.span);
             }
             let text = if value.is_nil() {
-                Text::new(NO_VALUE, value.source.derived())
+                TracedText::new(NO_VALUE, value.source.derived())
             } else {
                 format::display(self.heap, value)
             };
@@ -361,31 +371,31 @@ impl<'a> Engine<'a> {
 
     fn range(
         &mut self,
-        scope: &mut Scope<'_, 'a>,
+        scope: &mut RunningTemplate<'_, 'a>,
         branch: &Branch,
-        over: Value<'a>,
-        dot: Value<'a>,
+        over: GoValue<'a>,
+        dot: GoValue<'a>,
         out: &mut TextBuilder,
     ) -> Executed<Flow> {
         let (heap, pipeline) = (self.heap, &branch.pipeline);
-        let indexes = (0..).map(|index| Value::from(Data::Int(index)));
-        let items: Box<dyn Iterator<Item = (Value<'a>, Value<'a>)>> = match over.data {
-            Data::Nil | Data::Invalid => Box::new(std::iter::empty()),
-            Data::List(list) => Box::new(indexes.zip(list.items.iter().copied())),
-            Data::Bytes(bytes) if heap.spend_bytes(bytes.text.len()) => Box::new(
+        let indexes = (0..).map(|index| GoValue::from(GoData::Int(index)));
+        let items: Box<dyn Iterator<Item = (GoValue<'a>, GoValue<'a>)>> = match over.data {
+            GoData::Nil | GoData::Invalid => Box::new(std::iter::empty()),
+            GoData::List(list) => Box::new(indexes.zip(list.items.iter().copied())),
+            GoData::Bytes(bytes) if heap.spend_bytes(bytes.text.len()) => Box::new(
                 indexes.zip(
                     to_bytes(bytes.text)
                         .into_owned()
                         .into_iter()
-                        .map(|byte| Data::Int(byte.into()).into()),
+                        .map(|byte| GoData::Int(byte.into()).into()),
                 ),
             ),
-            Data::Map(map) if over.as_map().is_some() => Box::new(
+            GoData::Map(map) if over.as_map().is_some() => Box::new(
                 map.snapshot()
                     .into_iter()
                     .map(|entry| (heap.str(entry.key, entry.key_source), entry.value)),
             ),
-            Data::Int(count) | Data::Int64(count) if pipeline.variables.len() < 2 => Box::new(
+            GoData::Int(count) | GoData::Int64(count) if pipeline.variables.len() < 2 => Box::new(
                 indexes
                     .take(count.max(0) as usize)
                     .map(|index| (index, index)),

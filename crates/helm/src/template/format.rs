@@ -2,11 +2,11 @@
 
 use super::functions::{duration_text, time_text};
 use super::heap::Heap;
-use super::text::{Source, Text, TextBuilder, raw_byte, to_bytes};
-use super::value::{Data, Map, MapKind, Value};
+use super::text::{TextBuilder, TextSource, TracedText, raw_byte, to_bytes};
+use super::value::{GoData, GoMap, GoValue, MapKind};
 
 /// The value as `%v` prints it.
-pub(super) fn display<'a>(heap: &'a Heap, value: Value<'a>) -> Text<'a> {
+pub(super) fn display<'a>(heap: &'a Heap, value: GoValue<'a>) -> TracedText<'a> {
     value.as_text().unwrap_or_else(|| {
         let mut out = TextBuilder::default();
         Verb {
@@ -18,9 +18,13 @@ pub(super) fn display<'a>(heap: &'a Heap, value: Value<'a>) -> Text<'a> {
     })
 }
 
-pub(super) fn printf<'a>(heap: &'a Heap, format: &Text<'_>, args: &[Value<'a>]) -> TextBuilder {
+pub(super) fn printf<'a>(
+    heap: &'a Heap,
+    format: &TracedText<'_>,
+    args: &[GoValue<'a>],
+) -> TextBuilder {
     let mut out = TextBuilder::default();
-    let mut reader = Reader {
+    let mut reader = FormatReader {
         rest: format.text,
         args,
         next: 0,
@@ -101,14 +105,14 @@ fn with_go_exponent(scientific: &str) -> (String, i32) {
     (format!("{digits}e{exponent:+03}"), exponent)
 }
 
-struct Reader<'f, 'a> {
+struct FormatReader<'f, 'a> {
     rest: &'f str,
-    args: &'f [Value<'a>],
+    args: &'f [GoValue<'a>],
     next: usize,
     is_reordered: bool,
 }
 
-impl<'f, 'a> Reader<'f, 'a> {
+impl<'f, 'a> FormatReader<'f, 'a> {
     fn verb(&mut self) -> Option<Verb<'f>> {
         let flags = self.take(|c| "+-# 0".contains(c));
         let width = self.number().unwrap_or_default();
@@ -124,7 +128,7 @@ impl<'f, 'a> Reader<'f, 'a> {
         })
     }
 
-    fn argument(&mut self) -> Option<Value<'a>> {
+    fn argument(&mut self) -> Option<GoValue<'a>> {
         let value = *self.args.get(self.next)?;
         self.next += 1;
         Some(value)
@@ -182,40 +186,40 @@ impl Verb<'_> {
         self.letter == 'v' && self.flags.contains('#')
     }
 
-    fn write<'a>(self, heap: &'a Heap, out: &mut TextBuilder, value: Value<'a>, is_top: bool) {
+    fn write<'a>(self, heap: &'a Heap, out: &mut TextBuilder, value: GoValue<'a>, is_top: bool) {
         let text = match (value.data, self.letter) {
             _ if out.is_full() => return,
             (_, 'T') => Some(value.type_name().to_owned()),
-            (Data::Nil | Data::Invalid, _) if !is_top && self.is_go_syntax() => {
+            (GoData::Nil | GoData::Invalid, _) if !is_top && self.is_go_syntax() => {
                 Some("interface {}(nil)".to_owned())
             }
-            (Data::Nil | Data::Invalid, letter) if letter == 'v' || !is_top => {
+            (GoData::Nil | GoData::Invalid, letter) if letter == 'v' || !is_top => {
                 Some("<nil>".to_owned())
             }
-            (Data::Bool(value), 'v' | 't') => Some(value.to_string()),
-            (Data::Time(time), 'v' | 's') => Some(time_text(time)),
-            (Data::Duration(nanos), 'v' | 's') => Some(duration_text(nanos)),
-            (Data::Int(number) | Data::Int64(number) | Data::Duration(number), _) => {
+            (GoData::Bool(value), 'v' | 't') => Some(value.to_string()),
+            (GoData::Time(time), 'v' | 's') => Some(time_text(time)),
+            (GoData::Duration(nanos), 'v' | 's') => Some(duration_text(nanos)),
+            (GoData::Int(number) | GoData::Int64(number) | GoData::Duration(number), _) => {
                 self.integer(number)
             }
-            (Data::Float(number), _) => self.float(number),
-            (Data::Str(text) | Data::Bytes(text), 'x') => {
+            (GoData::Float(number), _) => self.float(number),
+            (GoData::Str(text) | GoData::Bytes(text), 'x') => {
                 Some(data_encoding::HEXLOWER.encode(&to_bytes(text.text)))
             }
-            (Data::Str(text) | Data::Bytes(text), 'X') => {
+            (GoData::Str(text) | GoData::Bytes(text), 'X') => {
                 Some(data_encoding::HEXUPPER.encode(&to_bytes(text.text)))
             }
-            (Data::Str(text), 'v') | (Data::Str(text) | Data::Bytes(text), 's' | 'q') => {
+            (GoData::Str(text), 'v') | (GoData::Str(text) | GoData::Bytes(text), 's' | 'q') => {
                 return self.string(
                     out,
-                    Text {
+                    TracedText {
                         text: text.text,
                         segments: text.segments,
                         source: value.source,
                     },
                 );
             }
-            (Data::Bytes(bytes), _) => {
+            (GoData::Bytes(bytes), _) => {
                 return self.sequence(
                     out,
                     value,
@@ -224,28 +228,31 @@ impl Verb<'_> {
                     |out, byte| out.push_str(&byte.to_string()),
                 );
             }
-            (Data::List(list), _) => {
+            (GoData::List(list), _) => {
                 return self.sequence(out, value, ["[", "]"], list.items.iter(), |out, item| {
                     self.write(heap, out, *item, false)
                 });
             }
-            (Data::Map(map), _) => return self.map(heap, out, value, map),
+            (GoData::Map(map), _) => return self.map(heap, out, value, map),
             _ => None,
         };
         if let Some(text) = text {
-            return self.pad(out, &Text::new(&text, value.source.derived()));
+            return self.pad(out, &TracedText::new(&text, value.source.derived()));
         }
         out.push_str(&format!("%!{}(", self.letter));
         self.write_with_type(heap, out, value);
         out.push_str(")");
     }
 
-    fn write_with_type<'a>(self, heap: &'a Heap, out: &mut TextBuilder, value: Value<'a>) {
+    fn write_with_type<'a>(self, heap: &'a Heap, out: &mut TextBuilder, value: GoValue<'a>) {
         if !value.is_nil() {
             out.push_str(&format!("{}=", value.type_name()));
         }
         // `W` prints like `v`, except that the flag `+` still asks for a sign.
-        let is_number = matches!(value.data, Data::Int(_) | Data::Int64(_) | Data::Float(_));
+        let is_number = matches!(
+            value.data,
+            GoData::Int(_) | GoData::Int64(_) | GoData::Float(_)
+        );
         Self {
             letter: if is_number { 'W' } else { 'v' },
             ..self
@@ -256,7 +263,7 @@ impl Verb<'_> {
     fn sequence<T>(
         self,
         out: &mut TextBuilder,
-        value: Value<'_>,
+        value: GoValue<'_>,
         [open, close]: [&str; 2],
         items: impl Iterator<Item = T>,
         write: impl Fn(&mut TextBuilder, T),
@@ -275,7 +282,7 @@ impl Verb<'_> {
         out.push_from(close, value.source);
     }
 
-    fn map<'a>(self, heap: &'a Heap, out: &mut TextBuilder, value: Value<'a>, map: &Map<'a>) {
+    fn map<'a>(self, heap: &'a Heap, out: &mut TextBuilder, value: GoValue<'a>, map: &GoMap<'a>) {
         let MapKind::Struct(shape) = map.kind.get() else {
             return self.sequence(
                 out,
@@ -298,7 +305,7 @@ impl Verb<'_> {
         });
     }
 
-    fn string(self, out: &mut TextBuilder, mut text: Text<'_>) {
+    fn string(self, out: &mut TextBuilder, mut text: TracedText<'_>) {
         if let Some((end, _)) = self
             .precision
             .and_then(|precision| text.text.char_indices().nth(precision))
@@ -313,11 +320,11 @@ impl Verb<'_> {
         self.pad(out, &quoted.as_text());
     }
 
-    fn pad(self, out: &mut TextBuilder, text: &Text<'_>) {
+    fn pad(self, out: &mut TextBuilder, text: &TracedText<'_>) {
         let missing = self.width - text.text.chars().take(self.width).count();
         if missing == 0 || self.flags.contains('-') {
             out.push(text);
-            out.push_from(&" ".repeat(missing), Source::default());
+            out.push_from(&" ".repeat(missing), TextSource::default());
         } else {
             out.push_str(&if self.flags.contains('0') { "0" } else { " " }.repeat(missing));
             out.push(text);

@@ -8,8 +8,8 @@ use std::ops::Range;
 use bumpalo::Bump;
 pub(super) use bumpalo::collections::Vec as HeapVec;
 
-use super::text::{Source, Text, TextBuilder};
-use super::value::{Data, Entry, List, ListKind, Map, MapKind, Str, Value};
+use super::text::{TextBuilder, TextSource, TracedText};
+use super::value::{GoData, GoMap, GoMapEntry, GoValue, List, ListKind, MapKind, Str};
 use super::variation::Variation;
 use seaworthy_base::budget::{BYTES_PER_STEP, Budget, OverBudget};
 
@@ -55,16 +55,16 @@ impl Heap {
     }
 
     /// Counts a walk over all of a value. If this succeeds, the value is finite and can be walked without further checks.
-    pub(crate) fn spend_walk(&self, value: Value<'_>, depth: usize) -> bool {
+    pub(crate) fn spend_walk(&self, value: GoValue<'_>, depth: usize) -> bool {
         self.vary(value.source.variation);
         self.descend(depth)
             && match value.data {
-                Data::Str(text) | Data::Bytes(text) => self.spend_bytes(text.text.len()),
-                Data::List(list) => list
+                GoData::Str(text) | GoData::Bytes(text) => self.spend_bytes(text.text.len()),
+                GoData::List(list) => list
                     .items
                     .iter()
                     .all(|item| self.spend_walk(*item, depth + 1)),
-                Data::Map(map) => map.entries().iter().all(|entry| {
+                GoData::Map(map) => map.entries().iter().all(|entry| {
                     self.spend_bytes(entry.key.len()) && self.spend_walk(entry.value, depth + 1)
                 }),
                 _ => true,
@@ -88,8 +88,8 @@ impl Heap {
         self.bump.alloc_str(text)
     }
 
-    pub(crate) fn str<'a>(&'a self, text: &'a str, source: Source) -> Value<'a> {
-        Data::Str(self.bump.alloc(Str {
+    pub(crate) fn str<'a>(&'a self, text: &'a str, source: TextSource) -> GoValue<'a> {
+        GoData::Str(self.bump.alloc(Str {
             text,
             segments: &[],
         }))
@@ -97,19 +97,19 @@ impl Heap {
     }
 
     /// A copy of a string that has no source.
-    pub(crate) fn string(&self, text: &str) -> Value<'_> {
-        self.str(self.alloc_str(text), Source::default())
+    pub(crate) fn string(&self, text: &str) -> GoValue<'_> {
+        self.str(self.alloc_str(text), TextSource::default())
     }
 
-    pub(crate) fn bytes<'a>(&'a self, text: &'a str, source: Source) -> Value<'a> {
-        Data::Bytes(self.bump.alloc(Str {
+    pub(crate) fn bytes<'a>(&'a self, text: &'a str, source: TextSource) -> GoValue<'a> {
+        GoData::Bytes(self.bump.alloc(Str {
             text,
             segments: &[],
         }))
         .at(source)
     }
 
-    pub(super) fn text(&self, built: &TextBuilder) -> Value<'_> {
+    pub(super) fn text(&self, built: &TextBuilder) -> GoValue<'_> {
         if !self.spend_bytes(if built.is_full() {
             usize::MAX
         } else {
@@ -121,13 +121,13 @@ impl Heap {
             self.alloc_str(&built.text),
             &*self.bump.alloc_slice_copy(&built.segments),
         );
-        Data::Str(self.bump.alloc(Str { text, segments }))
+        GoData::Str(self.bump.alloc(Str { text, segments }))
             .at(built.as_text().source_of(0..text.len()))
     }
 
-    pub(super) fn slice<'a>(&'a self, text: &Text<'a>, range: Range<usize>) -> Value<'a> {
+    pub(super) fn slice<'a>(&'a self, text: &TracedText<'a>, range: Range<usize>) -> GoValue<'a> {
         if text.segments.is_empty() && !range.is_empty() {
-            let source = Source {
+            let source = TextSource {
                 is_verbatim: text.source.is_verbatim,
                 ..text.source_of(range.clone())
             };
@@ -137,7 +137,7 @@ impl Heap {
             return self.str("", text.source.derived());
         }
         if range.len() == text.text.len() {
-            return Data::Str(self.bump.alloc(Str {
+            return GoData::Str(self.bump.alloc(Str {
                 text: text.text,
                 segments: text.segments,
             }))
@@ -152,23 +152,23 @@ impl Heap {
     pub(crate) fn list<'a>(
         &'a self,
         kind: ListKind,
-        items: impl IntoIterator<Item = Value<'a>>,
-    ) -> Data<'a> {
+        items: impl IntoIterator<Item = GoValue<'a>>,
+    ) -> GoData<'a> {
         let items: Vec<_> = items.into_iter().take_while(|_| self.spend(8)).collect();
         let items = if self.is_exhausted() {
             &[]
         } else {
             &*self.bump.alloc_slice_copy(&items)
         };
-        Data::List(self.bump.alloc(List { kind, items }))
+        GoData::List(self.bump.alloc(List { kind, items }))
     }
 
     /// Creates a map. If a key repeats, the last entry is kept.
     pub(crate) fn map<'a>(
         &'a self,
         kind: MapKind,
-        entries: impl IntoIterator<Item = Entry<'a>>,
-    ) -> &'a Map<'a> {
+        entries: impl IntoIterator<Item = GoMapEntry<'a>>,
+    ) -> &'a GoMap<'a> {
         let mut entries = HeapVec::from_iter_in(entries, &self.bump);
         self.spend(entries.len());
         if !entries.is_sorted_by(|a, b| a.key < b.key) {
@@ -176,7 +176,7 @@ impl Heap {
             entries.sort_by_key(|entry| entry.key);
             entries.dedup_by_key(|entry| entry.key);
         }
-        self.bump.alloc(Map {
+        self.bump.alloc(GoMap {
             kind: Cell::new(kind),
             heap: self,
             is_incomplete: Cell::new(false),
@@ -184,7 +184,7 @@ impl Heap {
         })
     }
 
-    pub(crate) fn empty_map(&self) -> &Map<'_> {
+    pub(crate) fn empty_map(&self) -> &GoMap<'_> {
         self.map(MapKind::Any, [])
     }
 
@@ -192,36 +192,36 @@ impl Heap {
     pub(crate) fn object<'a>(
         &'a self,
         kind: MapKind,
-        fields: impl IntoIterator<Item = (&'a str, Value<'a>)>,
-    ) -> Value<'a> {
+        fields: impl IntoIterator<Item = (&'a str, GoValue<'a>)>,
+    ) -> GoValue<'a> {
         self.map(
             kind,
             fields
                 .into_iter()
-                .map(|(key, value)| Entry::new(key, value)),
+                .map(|(key, value)| GoMapEntry::new(key, value)),
         )
         .into()
     }
 
     /// A copy that shares no map with the original. The value must be finite.
-    pub(crate) fn deep_copy<'a>(&'a self, value: Value<'a>) -> Value<'a> {
+    pub(crate) fn deep_copy<'a>(&'a self, value: GoValue<'a>) -> GoValue<'a> {
         match value.data {
-            _ if self.is_exhausted() => Value::default(),
-            Data::List(list) if !list.items.is_empty() => self
+            _ if self.is_exhausted() => GoValue::default(),
+            GoData::List(list) if !list.items.is_empty() => self
                 .list(
                     list.kind,
                     list.items.iter().map(|item| self.deep_copy(*item)),
                 )
                 .at(value.source),
-            Data::Map(map) => Data::Map(self.copy_map(map)).at(value.source),
+            GoData::Map(map) => GoData::Map(self.copy_map(map)).at(value.source),
             _ => value,
         }
     }
 
-    pub(crate) fn copy_map<'a>(&'a self, map: &Map<'a>) -> &'a Map<'a> {
+    pub(crate) fn copy_map<'a>(&'a self, map: &GoMap<'a>) -> &'a GoMap<'a> {
         let copy = self.map(
             map.kind.get(),
-            map.entries().iter().map(|entry| Entry {
+            map.entries().iter().map(|entry| GoMapEntry {
                 value: self.deep_copy(entry.value),
                 ..*entry
             }),

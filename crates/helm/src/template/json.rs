@@ -4,11 +4,11 @@ use serde_json::Value as Json;
 
 use super::functions::rfc3339;
 use super::heap::Heap;
-use super::text::{Text, TextBuilder, raw_byte, to_bytes};
-use super::value::{Data, ListKind, MapKind, Value};
+use super::text::{TextBuilder, TracedText, raw_byte, to_bytes};
+use super::value::{GoData, GoValue, ListKind, MapKind};
 
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Style {
+pub(super) enum JsonStyle {
     Compact,
     /// Compact, without escapes for `<`, `>` and `&`.
     Raw,
@@ -16,33 +16,33 @@ pub(super) enum Style {
 }
 
 /// Replaces a value by what represents it in JSON, without looking inside lists and maps.
-pub(super) fn marshal<'a>(heap: &'a Heap, value: Value<'a>) -> Value<'a> {
+pub(super) fn marshal<'a>(heap: &'a Heap, value: GoValue<'a>) -> GoValue<'a> {
     let data = match value.data {
-        Data::List(list) if list.kind == ListKind::Nil => Data::Nil,
-        Data::Map(map) => match map.kind.get() {
-            MapKind::Nil => Data::Nil,
+        GoData::List(list) if list.kind == ListKind::Nil => GoData::Nil,
+        GoData::Map(map) => match map.kind.get() {
+            MapKind::Nil => GoData::Nil,
             MapKind::Struct(shape) if shape.fields.is_empty() => {
                 map.get("String").unwrap_or_default().data
             }
             _ => return value,
         },
-        Data::Bytes(bytes) => {
+        GoData::Bytes(bytes) => {
             heap.string(&data_encoding::BASE64.encode(&to_bytes(bytes.text)))
                 .data
         }
-        Data::Time(time) => heap.string(&rfc3339(time)).data,
+        GoData::Time(time) => heap.string(&rfc3339(time)).data,
         _ => return value,
     };
     data.at(value.source.derived())
 }
 
 /// The text of null, a boolean or a number.
-pub(super) fn atom(value: Value<'_>) -> String {
+pub(super) fn atom(value: GoValue<'_>) -> String {
     match value.data {
-        Data::Bool(value) => value.to_string(),
-        Data::Float(number) if number.abs() >= 1e21 => format!("{number:e}").replace('e', "e+"),
-        Data::Float(number) if number != 0.0 && number.abs() < 1e-6 => format!("{number:e}"),
-        Data::Float(number) => number.to_string(),
+        GoData::Bool(value) => value.to_string(),
+        GoData::Float(number) if number.abs() >= 1e21 => format!("{number:e}").replace('e', "e+"),
+        GoData::Float(number) if number != 0.0 && number.abs() < 1e-6 => format!("{number:e}"),
+        GoData::Float(number) => number.to_string(),
         _ => value
             .as_int()
             .map_or_else(|| "null".to_owned(), |number| number.to_string()),
@@ -52,19 +52,19 @@ pub(super) fn atom(value: Value<'_>) -> String {
 pub(super) fn write<'a>(
     heap: &'a Heap,
     out: &mut TextBuilder,
-    value: Value<'a>,
-    style: Style,
+    value: GoValue<'a>,
+    style: JsonStyle,
     depth: usize,
 ) {
     let value = marshal(heap, value);
     let (brackets, members): (_, Vec<_>) = match value.data {
         _ if out.is_full() => return,
-        Data::Str(_) => return string(out, &value.as_text().unwrap_or_default(), style),
-        Data::List(list) => (
+        GoData::Str(_) => return string(out, &value.as_text().unwrap_or_default(), style),
+        GoData::List(list) => (
             ["[", "]"],
             list.items.iter().map(|item| (None, *item)).collect(),
         ),
-        Data::Map(map) => (
+        GoData::Map(map) => (
             ["{", "}"],
             map.json_entries()
                 .iter()
@@ -74,7 +74,7 @@ pub(super) fn write<'a>(
         _ => return out.push_from(&atom(value), value.source),
     };
     let new_line = |out: &mut TextBuilder, depth: usize| {
-        if style == Style::Pretty && !members.is_empty() {
+        if style == JsonStyle::Pretty && !members.is_empty() {
             out.push_str(&format!("\n{}", "  ".repeat(depth)));
         }
     };
@@ -84,7 +84,11 @@ pub(super) fn write<'a>(
         new_line(out, depth + 1);
         if let Some(key) = key {
             string(out, key, style);
-            out.push_str(if style == Style::Pretty { ": " } else { ":" });
+            out.push_str(if style == JsonStyle::Pretty {
+                ": "
+            } else {
+                ":"
+            });
         }
         write(heap, out, *member, style, depth + 1);
     }
@@ -92,10 +96,10 @@ pub(super) fn write<'a>(
     out.push_from(brackets[1], value.source);
 }
 
-pub(super) fn string(out: &mut TextBuilder, text: &Text<'_>, style: Style) {
+pub(super) fn string(out: &mut TextBuilder, text: &TracedText<'_>, style: JsonStyle) {
     out.push_quoted("\"", text, |c| match c {
         '"' | '\\' | '\n' | '\r' | '\t' | '\x08' | '\x0c' => super::format::escape(c),
-        '<' | '>' | '&' if style == Style::Raw => None,
+        '<' | '>' | '&' if style == JsonStyle::Raw => None,
         '<' | '>' | '&' | '\0'..' ' | '\u{2028}' | '\u{2029}' => {
             Some(format!("\\u{:04x}", u32::from(c)))
         }
@@ -104,16 +108,16 @@ pub(super) fn string(out: &mut TextBuilder, text: &Text<'_>, style: Style) {
 }
 
 /// Converts the values of a chart for its schema.
-pub(crate) fn to_serde(value: Value<'_>) -> Json {
+pub(crate) fn to_serde(value: GoValue<'_>) -> Json {
     match value.data {
-        Data::Bool(value) => value.into(),
-        Data::Float(number) if number.fract() == 0.0 && number.abs() < 9e18 => {
+        GoData::Bool(value) => value.into(),
+        GoData::Float(number) if number.fract() == 0.0 && number.abs() < 9e18 => {
             (number as i64).into()
         }
-        Data::Float(number) => number.into(),
-        Data::Str(text) => text.text.into(),
-        Data::List(list) => list.items.iter().copied().map(to_serde).collect(),
-        Data::Map(map) => map
+        GoData::Float(number) => number.into(),
+        GoData::Str(text) => text.text.into(),
+        GoData::List(list) => list.items.iter().copied().map(to_serde).collect(),
+        GoData::Map(map) => map
             .entries()
             .iter()
             .map(|entry| (entry.key, to_serde(entry.value)))

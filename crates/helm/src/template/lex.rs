@@ -8,7 +8,7 @@ use super::text::from_bytes;
 pub(super) const SPACES: [char; 4] = [' ', '\t', '\r', '\n'];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum TokenKind {
     /// `}}` or `-}}`.
     Close,
     Word,
@@ -24,7 +24,7 @@ pub(super) enum Kind {
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Token {
-    pub kind: Kind,
+    pub kind: TokenKind,
     pub span: Span,
     pub follows_space: bool,
 }
@@ -65,34 +65,34 @@ pub(super) fn token(text: &str, from: usize) -> Result<Token, SyntaxError> {
     };
     let (kind, length) = match rest.as_bytes() {
         [] => return Err(fail("unclosed action")),
-        [b'}', b'}', ..] => (Kind::Close, 2),
-        [b'-', b'}', b'}', ..] if start > from => (Kind::Close, 3),
-        [b':', b'=', ..] => (Kind::Declare, 2),
+        [b'}', b'}', ..] => (TokenKind::Close, 2),
+        [b'-', b'}', b'}', ..] if start > from => (TokenKind::Close, 3),
+        [b':', b'=', ..] => (TokenKind::Declare, 2),
         [b':', ..] => return Err(fail("expected :=")),
         [b'"', ..] => (
-            Kind::Str,
+            TokenKind::Str,
             quoted_length(rest).ok_or_else(|| fail("unterminated quoted string"))?,
         ),
         [b'\'', ..] => (
-            Kind::Char,
+            TokenKind::Char,
             quoted_length(rest).ok_or_else(|| fail("unterminated character constant"))?,
         ),
         [b'`', ..] => (
-            Kind::Str,
+            TokenKind::Str,
             2 + rest[1..]
                 .find('`')
                 .ok_or_else(|| fail("unterminated raw quoted string"))?,
         ),
-        [b'$', ..] => (Kind::Variable, name(1)?),
+        [b'$', ..] => (TokenKind::Variable, name(1)?),
         [b'.', b'0'..=b'9', ..] | [b'+' | b'-' | b'0'..=b'9', ..] => {
-            (Kind::Number, number_length(rest.as_bytes()))
+            (TokenKind::Number, number_length(rest.as_bytes()))
         }
         [b'.', ..] => match name(1)? {
-            1 => (Kind::Dot, 1),
-            length => (Kind::Field, length),
+            1 => (TokenKind::Dot, 1),
+            length => (TokenKind::Field, length),
         },
-        [sign, ..] if sign.is_ascii_punctuation() && *sign != b'_' => (Kind::Sign(*sign), 1),
-        _ => (Kind::Word, name(0)?),
+        [sign, ..] if sign.is_ascii_punctuation() && *sign != b'_' => (TokenKind::Sign(*sign), 1),
+        _ => (TokenKind::Word, name(0)?),
     };
     Ok(Token {
         kind,

@@ -7,9 +7,11 @@ use seaworthy_base::span::Span;
 
 use super::functions::Function;
 use super::lex::{
-    Kind, SPACES, Token, {self},
+    SPACES, Token, TokenKind, {self},
 };
-use super::syntax::{Base, Branch, Definition, Node, Operand, Pipeline, Template};
+use super::syntax::{
+    Branch, Operand, OperandBase, Pipeline, Template, TemplateDefinition, TemplateNode,
+};
 
 /// Upper limit for nested blocks and parentheses. Each `else if` counts as a level.
 const MAX_NESTING: usize = 400;
@@ -37,10 +39,10 @@ impl SyntaxError {
 type Parsed<T> = Result<T, SyntaxError>;
 
 pub(crate) fn parse(text: &str) -> Parsed<Template> {
-    let mut parser = Parser {
+    let mut parser = TemplateParser {
         text,
         at: text.len() - text.trim_start_matches('\u{feff}').len(),
-        ..Parser::default()
+        ..TemplateParser::default()
     };
     match parser.list()? {
         (body, None) => Ok(Template {
@@ -55,7 +57,7 @@ pub(crate) fn parse(text: &str) -> Parsed<Template> {
 }
 
 #[derive(Default)]
-struct Parser<'t> {
+struct TemplateParser<'t> {
     text: &'t str,
     at: usize,
     peeked: Option<Token>,
@@ -66,7 +68,7 @@ struct Parser<'t> {
     loops: usize,
 }
 
-impl<'t> Parser<'t> {
+impl<'t> TemplateParser<'t> {
     fn slice(&self, span: Span) -> &'t str {
         &self.text[span.range()]
     }
@@ -82,7 +84,7 @@ impl<'t> Parser<'t> {
         let token = self.peek()?;
         self.peeked = None;
         self.at = token.span.end as usize;
-        if token.kind == Kind::Close && token.span.len() == 3 {
+        if token.kind == TokenKind::Close && token.span.len() == 3 {
             self.at = self.text.len() - self.text[self.at..].trim_start_matches(SPACES).len();
         }
         Ok(token)
@@ -95,7 +97,7 @@ impl<'t> Parser<'t> {
         )
     }
 
-    fn expect(&mut self, kind: Kind, context: &str) -> Parsed<Token> {
+    fn expect(&mut self, kind: TokenKind, context: &str) -> Parsed<Token> {
         let token = self.next()?;
         if token.kind == kind {
             Ok(token)
@@ -118,7 +120,7 @@ impl<'t> Parser<'t> {
     }
 
     /// Parses nodes up to the keyword `else` or `end`, whose span it returns, or up to the end of the text.
-    fn list(&mut self) -> Parsed<(Vec<Node>, Option<Span>)> {
+    fn list(&mut self) -> Parsed<(Vec<TemplateNode>, Option<Span>)> {
         let mut nodes = Vec::new();
         while self.text_until_action(&mut nodes) {
             if self.text[self.at..].starts_with("/*") {
@@ -140,7 +142,9 @@ impl<'t> Parser<'t> {
                     | "break"
                     | "continue"
             ) {
-                nodes.push(Node::Action(self.pipeline("command", Kind::Close)?));
+                nodes.push(TemplateNode::Action(
+                    self.pipeline("command", TokenKind::Close)?,
+                ));
                 continue;
             }
             self.next()?;
@@ -159,11 +163,11 @@ impl<'t> Parser<'t> {
                     ));
                 }
                 "break" | "continue" => {
-                    self.expect(Kind::Close, keyword)?;
+                    self.expect(TokenKind::Close, keyword)?;
                     nodes.push(if keyword == "break" {
-                        Node::Break
+                        TemplateNode::Break
                     } else {
-                        Node::Continue
+                        TemplateNode::Continue
                     });
                 }
                 _ => nodes.push(self.nested(span, |parser| parser.branch(span))?),
@@ -173,7 +177,7 @@ impl<'t> Parser<'t> {
     }
 
     /// Takes the text up to the next `{{` and steps into the action. Returns whether there is one.
-    fn text_until_action(&mut self, nodes: &mut Vec<Node>) -> bool {
+    fn text_until_action(&mut self, nodes: &mut Vec<TemplateNode>) -> bool {
         let rest = &self.text[self.at..];
         let bytes = rest.as_bytes();
         let open = memchr::memchr_iter(b'{', bytes).find(|at| bytes.get(at + 1) == Some(&b'{'));
@@ -187,7 +191,7 @@ impl<'t> Parser<'t> {
             length += 2;
         }
         if !text.is_empty() {
-            nodes.push(Node::Text(Span::new(self.at, self.at + text.len())));
+            nodes.push(TemplateNode::Text(Span::new(self.at, self.at + text.len())));
         }
         self.at += length;
         open.is_some()
@@ -215,7 +219,7 @@ impl<'t> Parser<'t> {
 
     fn end(&mut self, opened: Span, found: Option<Span>) -> Parsed<()> {
         match found {
-            Some(end) if self.slice(end) == "end" => self.expect(Kind::Close, "end").map(drop),
+            Some(end) if self.slice(end) == "end" => self.expect(TokenKind::Close, "end").map(drop),
             Some(other) => Err(SyntaxError::new(other, "expected end; found {{else}}")),
             None => Err(SyntaxError {
                 opened: Some(opened),
@@ -225,9 +229,9 @@ impl<'t> Parser<'t> {
     }
 
     /// Parses `if`, `with` or `range` after its keyword.
-    fn branch(&mut self, span: Span) -> Parsed<Node> {
+    fn branch(&mut self, span: Span) -> Parsed<TemplateNode> {
         let (keyword, scope) = (self.slice(span), self.variables.len());
-        let pipeline = self.pipeline(keyword, Kind::Close)?;
+        let pipeline = self.pipeline(keyword, TokenKind::Close)?;
         self.loops += usize::from(keyword == "range");
         let (body, mut end) = self.list()?;
         self.loops -= usize::from(keyword == "range");
@@ -237,7 +241,7 @@ impl<'t> Parser<'t> {
             is_chained = self.slice(token.span) == keyword && keyword != "range";
             if is_chained {
                 otherwise.push(self.nested(span, |parser| parser.branch(token.span))?);
-            } else if token.kind == Kind::Close {
+            } else if token.kind == TokenKind::Close {
                 (otherwise, end) = self.list()?;
             } else {
                 return Err(self.unexpected(token, "else"));
@@ -253,23 +257,23 @@ impl<'t> Parser<'t> {
             otherwise,
         });
         Ok(match keyword {
-            "if" => Node::If(branch),
-            "with" => Node::With(branch),
-            _ => Node::Range(branch),
+            "if" => TemplateNode::If(branch),
+            "with" => TemplateNode::With(branch),
+            _ => TemplateNode::Range(branch),
         })
     }
 
     /// Parses `define`, `block` or `template` after its keyword.
-    fn named(&mut self, opened: Span) -> Parsed<Option<Node>> {
+    fn named(&mut self, opened: Span) -> Parsed<Option<TemplateNode>> {
         let keyword = self.slice(opened);
         let context = format!("{keyword} clause");
-        let span = self.expect(Kind::Str, &context)?.span;
+        let span = self.expect(TokenKind::Str, &context)?.span;
         let name = self.string(span)?;
         let mut argument = None;
-        if keyword == "define" || keyword == "template" && self.peek()?.kind == Kind::Close {
-            self.expect(Kind::Close, &context)?;
+        if keyword == "define" || keyword == "template" && self.peek()?.kind == TokenKind::Close {
+            self.expect(TokenKind::Close, &context)?;
         } else {
-            argument = Some(Box::new(self.pipeline(&context, Kind::Close)?));
+            argument = Some(Box::new(self.pipeline(&context, TokenKind::Close)?));
         }
         if keyword != "template" {
             let outer = (mem::take(&mut self.variables), mem::take(&mut self.loops));
@@ -277,7 +281,7 @@ impl<'t> Parser<'t> {
             self.end(opened, end)?;
             (self.variables, self.loops) = outer;
             let is_blank = body.iter().all(
-                |node| matches!(node, Node::Text(text) if self.slice(*text).trim().is_empty()),
+                |node| matches!(node, TemplateNode::Text(text) if self.slice(*text).trim().is_empty()),
             );
             if !is_blank && !self.defined.insert(name.clone()) {
                 let error = SyntaxError::new(
@@ -289,20 +293,20 @@ impl<'t> Parser<'t> {
                     ..error
                 });
             }
-            self.template.definitions.push(Definition {
+            self.template.definitions.push(TemplateDefinition {
                 name: name.clone(),
                 body,
                 is_blank,
             });
         }
-        Ok((keyword != "define").then_some(Node::Template {
+        Ok((keyword != "define").then_some(TemplateNode::Template {
             span,
             name,
             argument,
         }))
     }
 
-    fn pipeline(&mut self, context: &str, close: Kind) -> Parsed<Pipeline> {
+    fn pipeline(&mut self, context: &str, close: TokenKind) -> Parsed<Pipeline> {
         let span = self.peek()?.span;
         let mut pipeline = Pipeline {
             span,
@@ -316,7 +320,7 @@ impl<'t> Parser<'t> {
             let is_executable = first.has_fields()
                 || matches!(
                     first.base,
-                    Base::Function(_) | Base::Variable | Base::Pipeline(_)
+                    OperandBase::Function(_) | OperandBase::Variable | OperandBase::Pipeline(_)
                 );
             if !is_executable && !pipeline.commands.is_empty() {
                 return Err(SyntaxError::new(
@@ -332,10 +336,12 @@ impl<'t> Parser<'t> {
                 pipeline.span.end = self.at as u32;
                 let token = self.peek()?;
                 match token.kind {
-                    Kind::Sign(b'|') => break self.next().map(drop)?,
+                    TokenKind::Sign(b'|') => break self.next().map(drop)?,
                     kind if kind == close => break,
-                    Kind::Close => return Err(SyntaxError::new(token.span, "unclosed left paren")),
-                    Kind::Sign(b')') => {
+                    TokenKind::Close => {
+                        return Err(SyntaxError::new(token.span, "unclosed left paren"));
+                    }
+                    TokenKind::Sign(b')') => {
                         return Err(SyntaxError::new(token.span, "unexpected right paren"));
                     }
                     _ if token.follows_space => command.push(self.operand("operand")?),
@@ -355,18 +361,18 @@ impl<'t> Parser<'t> {
     }
 
     fn declarations(&mut self, context: &str, pipeline: &mut Pipeline) -> Parsed<()> {
-        while self.peek()?.kind == Kind::Variable {
+        while self.peek()?.kind == TokenKind::Variable {
             let variable = self.peek()?.span;
             let after = lex::token(self.text, variable.end as usize)?.kind;
-            if !matches!(after, Kind::Declare | Kind::Sign(b'=' | b',')) {
+            if !matches!(after, TokenKind::Declare | TokenKind::Sign(b'=' | b',')) {
                 break;
             }
             self.next()?;
             self.next()?;
             pipeline.variables.push(variable);
-            pipeline.is_assignment = after == Kind::Sign(b'=');
+            pipeline.is_assignment = after == TokenKind::Sign(b'=');
             self.variables.push(self.slice(variable));
-            let has_more = after == Kind::Sign(b',');
+            let has_more = after == TokenKind::Sign(b',');
             if has_more && (context != "range" || pipeline.variables.len() > 1)
                 || self.variables.len() > MAX_VARIABLES
             {
@@ -387,40 +393,48 @@ impl<'t> Parser<'t> {
         let (span, text) = (token.span, self.slice(token.span));
         let fail = |message: String| SyntaxError::new(span, message);
         let base = match token.kind {
-            Kind::Dot | Kind::Field => Base::Dot,
-            Kind::Variable if text == "$" || self.variables.contains(&text) => Base::Variable,
-            Kind::Variable => return Err(fail(format!("undefined variable {text:?}"))),
-            Kind::Word if text == "nil" => Base::Nil,
-            Kind::Word if matches!(text, "true" | "false") => Base::Bool(text == "true"),
-            Kind::Word => {
+            TokenKind::Dot | TokenKind::Field => OperandBase::Dot,
+            TokenKind::Variable if text == "$" || self.variables.contains(&text) => {
+                OperandBase::Variable
+            }
+            TokenKind::Variable => return Err(fail(format!("undefined variable {text:?}"))),
+            TokenKind::Word if text == "nil" => OperandBase::Nil,
+            TokenKind::Word if matches!(text, "true" | "false") => {
+                OperandBase::Bool(text == "true")
+            }
+            TokenKind::Word => {
                 let function = Function::named(text)
                     .ok_or_else(|| fail(format!("function {text:?} not defined")))?;
                 self.template
                     .dialect_calls
                     .extend(function.dialect.map(|_| (span, function)));
-                Base::Function(function)
+                OperandBase::Function(function)
             }
-            Kind::Number => {
+            TokenKind::Number => {
                 let number = lex::integer(text)
-                    .map(Base::Int)
-                    .or_else(|| lex::float(text).map(Base::Float));
+                    .map(OperandBase::Int)
+                    .or_else(|| lex::float(text).map(OperandBase::Float));
                 number.ok_or_else(|| fail(format!("bad number syntax: {text:?}")))?
             }
-            Kind::Char => {
+            TokenKind::Char => {
                 let c: char = self
                     .string(span)?
                     .parse()
                     .map_err(|_| fail(format!("malformed character constant: {text}")))?;
-                Base::Int(u32::from(c).into())
+                OperandBase::Int(u32::from(c).into())
             }
-            Kind::Str if text.contains(['\\', '\r']) => Base::Str(Some(self.string(span)?)),
-            Kind::Str => Base::Str(None),
-            Kind::Sign(b'(') => Base::Pipeline(Box::new(self.nested(span, |parser| {
-                parser.pipeline("parenthesized pipeline", Kind::Sign(b')'))
-            })?)),
+            TokenKind::Str if text.contains(['\\', '\r']) => {
+                OperandBase::Str(Some(self.string(span)?))
+            }
+            TokenKind::Str => OperandBase::Str(None),
+            TokenKind::Sign(b'(') => {
+                OperandBase::Pipeline(Box::new(self.nested(span, |parser| {
+                    parser.pipeline("parenthesized pipeline", TokenKind::Sign(b')'))
+                })?))
+            }
             _ => return Err(self.unexpected(token, context)),
         };
-        let base_end = if token.kind == Kind::Field {
+        let base_end = if token.kind == TokenKind::Field {
             span.start
         } else {
             self.at as u32
@@ -428,13 +442,16 @@ impl<'t> Parser<'t> {
         while matches!(
             self.peek()?,
             Token {
-                kind: Kind::Field,
+                kind: TokenKind::Field,
                 follows_space: false,
                 ..
             }
         ) {
-            if token.kind != Kind::Field
-                && !matches!(base, Base::Variable | Base::Function(_) | Base::Pipeline(_))
+            if token.kind != TokenKind::Field
+                && !matches!(
+                    base,
+                    OperandBase::Variable | OperandBase::Function(_) | OperandBase::Pipeline(_)
+                )
             {
                 return Err(fail(format!("unexpected . after term {text:?}")));
             }

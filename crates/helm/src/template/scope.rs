@@ -2,51 +2,51 @@
 
 use seaworthy_base::span::Span;
 
-use super::{Source, Unit, Value};
+use super::{GoValue, ParsedTemplate, TextSource};
 use crate::ErrorKind;
 
-/// Upper limit for the steps of a [`Failure`].
+/// Upper limit for the steps of a [`ExecError`].
 const MAX_TRACE: usize = 12;
 
 /// Why a template stopped.
-pub(crate) struct Failure {
+pub(crate) struct ExecError {
     pub kind: ErrorKind,
     pub message: String,
     /// The value that caused it, if there is one.
-    pub value: Source,
+    pub value: TextSource,
     /// The failing expression, then the calls that led to it.
-    pub trace: Vec<Step>,
+    pub trace: Vec<ExecResult>,
 }
 
-pub(crate) struct Step {
-    pub source: Source,
+pub(crate) struct ExecResult {
+    pub source: TextSource,
     /// `file:line:column` as Go counts. Empty for the action `template`, which Go leaves out.
     pub position: String,
     /// `executing "name" at <expression>`.
     pub context: String,
 }
 
-pub(super) type Executed<T> = Result<T, Box<Failure>>;
+pub(super) type Executed<T> = Result<T, Box<ExecError>>;
 
 /// One running template.
-pub(super) struct Scope<'s, 'a> {
-    pub unit: &'s Unit<'a>,
-    pub root: Value<'a>,
-    pub variables: Vec<(&'a str, Value<'a>)>,
+pub(super) struct RunningTemplate<'s, 'a> {
+    pub unit: &'s ParsedTemplate<'a>,
+    pub root: GoValue<'a>,
+    pub variables: Vec<(&'a str, GoValue<'a>)>,
     pub name: &'s str,
     pub frame: u32,
 }
 
-impl<'a> Scope<'_, 'a> {
+impl<'a> RunningTemplate<'_, 'a> {
     pub(super) fn slice(&self, span: Span) -> &'a str {
         &self.unit.text.text[span.range()]
     }
 
-    pub(super) fn source(&self, span: Span) -> Source {
+    pub(super) fn source(&self, span: Span) -> TextSource {
         self.unit.text.source_of(span.range())
     }
 
-    pub(super) fn variable(&mut self, span: Span) -> Executed<&mut Value<'a>> {
+    pub(super) fn variable(&mut self, span: Span) -> Executed<&mut GoValue<'a>> {
         let name = self.slice(span);
         match self.variables.iter().rposition(|(known, _)| *known == name) {
             Some(at) => Ok(&mut self.variables[at].1),
@@ -56,11 +56,11 @@ impl<'a> Scope<'_, 'a> {
     }
 
     #[cold]
-    pub(super) fn fail(&self, span: Span, message: impl Into<String>) -> Box<Failure> {
-        Box::new(Failure {
+    pub(super) fn fail(&self, span: Span, message: impl Into<String>) -> Box<ExecError> {
+        Box::new(ExecError {
             kind: ErrorKind::Execution,
             message: message.into(),
-            value: Source::default(),
+            value: TextSource::default(),
             trace: vec![self.step(span)],
         })
     }
@@ -71,8 +71,8 @@ impl<'a> Scope<'_, 'a> {
         &self,
         span: Span,
         caller: &str,
-        mut failure: Box<Failure>,
-    ) -> Box<Failure> {
+        mut failure: Box<ExecError>,
+    ) -> Box<ExecError> {
         if failure.trace.len() >= MAX_TRACE && self.frame != 0 {
             return failure;
         }
@@ -85,7 +85,7 @@ impl<'a> Scope<'_, 'a> {
         failure
     }
 
-    fn step(&self, span: Span) -> Step {
+    fn step(&self, span: Span) -> ExecResult {
         let expression = self.slice(span);
         // Go places a chain of fields at its second element.
         let second = expression
@@ -96,7 +96,7 @@ impl<'a> Scope<'_, 'a> {
             before.matches('\n').count() + 1,
             before.rsplit('\n').next().map_or(0, str::len),
         );
-        Step {
+        ExecResult {
             source: self.source(span),
             position: format!("{}:{line}:{column}", self.unit.name),
             context: format!("executing {:?} at <{expression}>", self.name),

@@ -6,23 +6,23 @@ use super::functions::Function;
 
 #[derive(Debug, Default)]
 pub(crate) struct Template {
-    pub body: Vec<Node>,
+    pub body: Vec<TemplateNode>,
     /// The bodies of `define` and `block`.
-    pub definitions: Vec<Definition>,
+    pub definitions: Vec<TemplateDefinition>,
     /// Calls of functions that only one dialect has.
     pub dialect_calls: Vec<(Span, &'static Function)>,
 }
 
 #[derive(Debug)]
-pub(crate) struct Definition {
+pub(crate) struct TemplateDefinition {
     pub name: Box<str>,
-    pub body: Vec<Node>,
+    pub body: Vec<TemplateNode>,
     /// Whether it holds only white space. Such a definition never replaces another.
     pub is_blank: bool,
 }
 
 #[derive(Debug)]
-pub(crate) enum Node {
+pub(crate) enum TemplateNode {
     Text(Span),
     Action(Pipeline),
     If(Box<Branch>),
@@ -40,8 +40,8 @@ pub(crate) enum Node {
 #[derive(Debug)]
 pub(crate) struct Branch {
     pub pipeline: Pipeline,
-    pub body: Vec<Node>,
-    pub otherwise: Vec<Node>,
+    pub body: Vec<TemplateNode>,
+    pub otherwise: Vec<TemplateNode>,
 }
 
 #[derive(Debug)]
@@ -58,13 +58,13 @@ pub(crate) struct Pipeline {
 #[derive(Debug)]
 pub(crate) struct Operand {
     pub span: Span,
-    pub base: Base,
+    pub base: OperandBase,
     /// The offset between the base and the fields.
     pub base_end: u32,
 }
 
 #[derive(Debug)]
-pub(crate) enum Base {
+pub(crate) enum OperandBase {
     Dot,
     Variable,
     Function(&'static Function),

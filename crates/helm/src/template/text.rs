@@ -12,7 +12,7 @@ pub(super) const MAX_TEXT: usize = 32 << 20;
 
 /// The kind of source of a value. When several values are combined, the result takes the greatest role.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Role {
+pub(crate) enum SourceRole {
     /// Not written in any file: the release name, the punctuation of `toYaml`.
     #[default]
     None,
@@ -28,19 +28,19 @@ pub(crate) enum Role {
 
 /// The location of a value in a file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Source {
+pub(crate) struct TextSource {
     /// An index into the files of the rendering.
     pub file: u32,
     pub span: Span,
-    pub role: Role,
+    pub role: SourceRole,
     /// Whether the text is a copy of the span, byte for byte.
     pub is_verbatim: bool,
     pub variation: Variation,
 }
 
-impl Source {
+impl TextSource {
     /// The source of the whole text of a file.
-    pub(crate) fn file(file: u32, role: Role) -> Self {
+    pub(crate) fn file(file: u32, role: SourceRole) -> Self {
         Self {
             file,
             span: Span::default(),
@@ -58,7 +58,7 @@ impl Source {
         }
     }
 
-    pub(super) fn with_role(self, role: Role) -> Self {
+    pub(super) fn with_role(self, role: SourceRole) -> Self {
         Self {
             role,
             ..self.derived()
@@ -78,22 +78,22 @@ impl Source {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Segment {
     pub end: u32,
-    pub source: Source,
+    pub source: TextSource,
     /// The frame that first printed it; 0 for none.
     pub frame: u32,
 }
 
 /// A string with its sources.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Text<'a> {
+pub(crate) struct TracedText<'a> {
     pub text: &'a str,
     /// Empty if all of the text comes from `source`.
     pub segments: &'a [Segment],
-    pub source: Source,
+    pub source: TextSource,
 }
 
-impl<'a> Text<'a> {
-    pub(crate) fn new(text: &'a str, source: Source) -> Self {
+impl<'a> TracedText<'a> {
+    pub(crate) fn new(text: &'a str, source: TextSource) -> Self {
         Self {
             text,
             segments: &[],
@@ -134,8 +134,8 @@ impl<'a> Text<'a> {
     }
 
     /// The first of the sources with the greatest role in a range.
-    pub(crate) fn source_of(&self, range: Range<usize>) -> Source {
-        let mut best = Source::default();
+    pub(crate) fn source_of(&self, range: Range<usize>) -> TextSource {
+        let mut best = TextSource::default();
         self.each_segment(range, |segment| {
             if segment.source.role > best.role {
                 best = segment.source;
@@ -154,16 +154,16 @@ impl<'a> Text<'a> {
     }
 
     /// The source for quotes around the text, so that even `""` leads to its value.
-    pub(super) fn quote_source(&self) -> Source {
+    pub(super) fn quote_source(&self) -> TextSource {
         if self.segments.len() <= 1 {
             self.source.derived()
         } else {
-            Source::default()
+            TextSource::default()
         }
     }
 }
 
-/// A [`Text`] under construction. It stops growing at [`MAX_TEXT`].
+/// A [`TracedText`] under construction. It stops growing at [`MAX_TEXT`].
 #[derive(Debug, Default)]
 pub(crate) struct TextBuilder {
     pub text: String,
@@ -171,11 +171,11 @@ pub(crate) struct TextBuilder {
 }
 
 impl TextBuilder {
-    pub(crate) fn as_text(&self) -> Text<'_> {
-        Text {
+    pub(crate) fn as_text(&self) -> TracedText<'_> {
+        TracedText {
             text: &self.text,
             segments: &self.segments,
-            source: Source::default(),
+            source: TextSource::default(),
         }
     }
 
@@ -190,23 +190,29 @@ impl TextBuilder {
 
     /// Appends text that has no source.
     pub(crate) fn push_str(&mut self, text: &str) {
-        self.push_from(text, Source::default());
+        self.push_from(text, TextSource::default());
     }
 
-    pub(super) fn push_from(&mut self, text: &str, source: Source) {
-        self.push(&Text::new(text, source.derived()));
+    pub(super) fn push_from(&mut self, text: &str, source: TextSource) {
+        self.push(&TracedText::new(text, source.derived()));
     }
 
-    pub(crate) fn push(&mut self, text: &Text<'_>) {
+    pub(crate) fn push(&mut self, text: &TracedText<'_>) {
         self.push_like(text.text, text, 0, 0);
     }
 
-    pub(crate) fn push_range(&mut self, text: &Text<'_>, range: Range<usize>) {
+    pub(crate) fn push_range(&mut self, text: &TracedText<'_>, range: Range<usize>) {
         self.push_like(&text.text[range.clone()], text, range.start, 0);
     }
 
     /// Appends `part` with the sources that `model` has from `start` on. Pieces without a frame get `frame`.
-    pub(super) fn push_like(&mut self, part: &str, model: &Text<'_>, start: usize, frame: u32) {
+    pub(super) fn push_like(
+        &mut self,
+        part: &str,
+        model: &TracedText<'_>,
+        start: usize,
+        frame: u32,
+    ) {
         if part.is_empty() || self.is_full() {
             return;
         }
@@ -233,7 +239,7 @@ impl TextBuilder {
     /// Appends the text, replacing the characters for which `escape` returns something.
     pub(super) fn push_escaped(
         &mut self,
-        text: &Text<'_>,
+        text: &TracedText<'_>,
         mut escape: impl FnMut(char) -> Option<String>,
     ) {
         let mut from = 0;
@@ -250,7 +256,7 @@ impl TextBuilder {
     pub(super) fn push_quoted(
         &mut self,
         quote: &str,
-        text: &Text<'_>,
+        text: &TracedText<'_>,
         escape: impl FnMut(char) -> Option<String>,
     ) {
         self.push_from(quote, text.quote_source());
@@ -259,7 +265,10 @@ impl TextBuilder {
     }
 
     /// The text without the given ranges, which must be in order.
-    pub(crate) fn without(text: &Text<'_>, ranges: impl Iterator<Item = Range<usize>>) -> Self {
+    pub(crate) fn without(
+        text: &TracedText<'_>,
+        ranges: impl Iterator<Item = Range<usize>>,
+    ) -> Self {
         let (mut out, mut from) = (Self::default(), 0);
         for range in ranges {
             out.push_range(text, from..range.start);

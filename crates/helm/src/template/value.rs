@@ -3,16 +3,16 @@
 use std::cell::{Cell, Ref, RefCell};
 
 use super::heap::{Heap, HeapVec};
-use super::text::{Role, Segment, Source, Text};
+use super::text::{Segment, SourceRole, TextSource, TracedText};
 
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Value<'a> {
-    pub data: Data<'a>,
-    pub source: Source,
+pub(crate) struct GoValue<'a> {
+    pub data: GoData<'a>,
+    pub source: TextSource,
 }
 
 #[derive(Clone, Copy, Default)]
-pub(crate) enum Data<'a> {
+pub(crate) enum GoData<'a> {
     /// `null` or a missing key. Reading a field of it is an error.
     #[default]
     Nil,
@@ -25,7 +25,7 @@ pub(crate) enum Data<'a> {
     Str(&'a Str<'a>),
     Bytes(&'a Str<'a>),
     List(&'a List<'a>),
-    Map(&'a Map<'a>),
+    Map(&'a GoMap<'a>),
     /// Seconds since 1970.
     Time(i64),
     /// Nanoseconds.
@@ -39,7 +39,7 @@ pub(crate) struct Str<'a> {
 
 pub(crate) struct List<'a> {
     pub kind: ListKind,
-    pub items: &'a [Value<'a>],
+    pub items: &'a [GoValue<'a>],
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -54,12 +54,12 @@ pub(crate) enum ListKind {
 }
 
 /// A map or struct, shared by reference, with its entries sorted by key.
-pub(crate) struct Map<'a> {
+pub(crate) struct GoMap<'a> {
     pub kind: Cell<MapKind>,
     /// Whether the defaults of a missing dependency belong here, so that an absent key is unknown.
     pub is_incomplete: Cell<bool>,
     pub(super) heap: &'a Heap,
-    pub(super) entries: RefCell<HeapVec<'a, Entry<'a>>>,
+    pub(super) entries: RefCell<HeapVec<'a, GoMapEntry<'a>>>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -83,63 +83,63 @@ pub(crate) struct StructType {
 }
 
 #[derive(Clone, Copy)]
-pub(crate) struct Entry<'a> {
+pub(crate) struct GoMapEntry<'a> {
     pub key: &'a str,
-    pub key_source: Source,
-    pub value: Value<'a>,
+    pub key_source: TextSource,
+    pub value: GoValue<'a>,
 }
 
-impl<'a> Entry<'a> {
-    pub(crate) fn new(key: &'a str, value: Value<'a>) -> Self {
+impl<'a> GoMapEntry<'a> {
+    pub(crate) fn new(key: &'a str, value: GoValue<'a>) -> Self {
         Self {
             key,
-            key_source: Source::default(),
+            key_source: TextSource::default(),
             value,
         }
     }
 
-    pub(super) fn key_text(&self) -> Text<'a> {
-        Text::new(self.key, self.key_source)
+    pub(super) fn key_text(&self) -> TracedText<'a> {
+        TracedText::new(self.key, self.key_source)
     }
 }
 
-impl<'a> Map<'a> {
-    pub(crate) fn entries(&self) -> Ref<'_, [Entry<'a>]> {
+impl<'a> GoMap<'a> {
+    pub(crate) fn entries(&self) -> Ref<'_, [GoMapEntry<'a>]> {
         Ref::map(self.entries.borrow(), |entries| &entries[..])
     }
 
     /// A copy of the entries, for loops that might change the map.
-    pub(crate) fn snapshot(&self) -> Vec<Entry<'a>> {
+    pub(crate) fn snapshot(&self) -> Vec<GoMapEntry<'a>> {
         self.heap.spend(self.entries().len());
         self.entries().to_vec()
     }
 
-    pub(crate) fn entry(&self, key: &str) -> Option<Entry<'a>> {
+    pub(crate) fn entry(&self, key: &str) -> Option<GoMapEntry<'a>> {
         let entries = self.entries.borrow();
         let at = entries.binary_search_by(|entry| entry.key.cmp(key)).ok()?;
         Some(entries[at])
     }
 
-    pub(crate) fn get(&self, key: &str) -> Option<Value<'a>> {
+    pub(crate) fn get(&self, key: &str) -> Option<GoValue<'a>> {
         self.entry(key).map(|entry| entry.value)
     }
 
     /// The value at a path such as `image.tag`.
-    pub(crate) fn at(&'a self, path: &str) -> Option<Value<'a>> {
+    pub(crate) fn at(&'a self, path: &str) -> Option<GoValue<'a>> {
         path.split('.')
-            .try_fold(Value::from(self), |value, key| value.as_map()?.get(key))
+            .try_fold(GoValue::from(self), |value, key| value.as_map()?.get(key))
     }
 
     /// The value that Go returns for a missing key.
-    pub(super) fn zero(&self) -> Value<'a> {
+    pub(super) fn zero(&self) -> GoValue<'a> {
         match self.kind.get() {
             MapKind::Strings | MapKind::Nil => self.heap.string(""),
-            MapKind::Files => self.heap.bytes("", Source::default()),
-            _ => Value::default(),
+            MapKind::Files => self.heap.bytes("", TextSource::default()),
+            _ => GoValue::default(),
         }
     }
 
-    pub(crate) fn insert(&self, new: Entry<'a>) {
+    pub(crate) fn insert(&self, new: GoMapEntry<'a>) {
         let mut entries = self.entries.borrow_mut();
         match entries.binary_search_by(|entry| entry.key.cmp(new.key)) {
             Ok(at) => entries[at] = new,
@@ -158,62 +158,62 @@ impl<'a> Map<'a> {
     }
 
     /// The entries that JSON has for it.
-    pub(super) fn json_entries(&self) -> Vec<Entry<'a>> {
+    pub(super) fn json_entries(&self) -> Vec<GoMapEntry<'a>> {
         let MapKind::Struct(shape) = self.kind.get() else {
             return self.snapshot();
         };
         let field = |&(name, json): &(&str, &'static str)| {
             let value = self.get(name)?;
-            (name == json || value.is_true()).then(|| Entry::new(json, value))
+            (name == json || value.is_true()).then(|| GoMapEntry::new(json, value))
         };
         shape.fields.iter().filter_map(field).collect()
     }
 }
 
-impl<'a> Data<'a> {
-    pub(crate) fn at(self, source: Source) -> Value<'a> {
-        Value { data: self, source }
+impl<'a> GoData<'a> {
+    pub(crate) fn at(self, source: TextSource) -> GoValue<'a> {
+        GoValue { data: self, source }
     }
 }
 
-impl<'a> From<Data<'a>> for Value<'a> {
-    fn from(data: Data<'a>) -> Self {
-        data.at(Source::default())
+impl<'a> From<GoData<'a>> for GoValue<'a> {
+    fn from(data: GoData<'a>) -> Self {
+        data.at(TextSource::default())
     }
 }
 
-impl<'a> From<&'a Map<'a>> for Value<'a> {
-    fn from(map: &'a Map<'a>) -> Self {
-        Data::Map(map).into()
+impl<'a> From<&'a GoMap<'a>> for GoValue<'a> {
+    fn from(map: &'a GoMap<'a>) -> Self {
+        GoData::Map(map).into()
     }
 }
 
-impl<'a> Value<'a> {
+impl<'a> GoValue<'a> {
     pub(crate) fn is_nil(&self) -> bool {
-        matches!(self.data, Data::Nil | Data::Invalid)
+        matches!(self.data, GoData::Nil | GoData::Invalid)
     }
 
     pub(super) fn is_unknown(&self) -> bool {
-        self.source.role == Role::Gap
+        self.source.role == SourceRole::Gap
     }
 
     /// Whether `if` takes it as true; the opposite of Sprig's `empty`.
     pub(super) fn is_true(&self) -> bool {
         match self.data {
-            Data::Nil | Data::Invalid => false,
-            Data::Bool(value) => value,
-            Data::Int(value) | Data::Int64(value) | Data::Duration(value) => value != 0,
-            Data::Float(value) => value != 0.0,
-            Data::Str(text) | Data::Bytes(text) => !text.text.is_empty(),
-            Data::List(list) => !list.items.is_empty(),
-            Data::Map(map) => !map.entries().is_empty(),
-            Data::Time(_) => true,
+            GoData::Nil | GoData::Invalid => false,
+            GoData::Bool(value) => value,
+            GoData::Int(value) | GoData::Int64(value) | GoData::Duration(value) => value != 0,
+            GoData::Float(value) => value != 0.0,
+            GoData::Str(text) | GoData::Bytes(text) => !text.text.is_empty(),
+            GoData::List(list) => !list.items.is_empty(),
+            GoData::Map(map) => !map.entries().is_empty(),
+            GoData::Time(_) => true,
         }
     }
 
-    pub(crate) fn as_text(&self) -> Option<Text<'a>> {
+    pub(crate) fn as_text(&self) -> Option<TracedText<'a>> {
         match self.data {
-            Data::Str(text) => Some(Text {
+            GoData::Str(text) => Some(TracedText {
                 text: text.text,
                 segments: text.segments,
                 source: self.source,
@@ -228,29 +228,29 @@ impl<'a> Value<'a> {
 
     pub(crate) fn as_bool(&self) -> Option<bool> {
         match self.data {
-            Data::Bool(value) => Some(value),
+            GoData::Bool(value) => Some(value),
             _ => None,
         }
     }
 
     pub(super) fn as_int(&self) -> Option<i64> {
         match self.data {
-            Data::Int(value) | Data::Int64(value) | Data::Duration(value) => Some(value),
+            GoData::Int(value) | GoData::Int64(value) | GoData::Duration(value) => Some(value),
             _ => None,
         }
     }
 
-    pub(crate) fn as_list(&self) -> Option<&'a [Value<'a>]> {
+    pub(crate) fn as_list(&self) -> Option<&'a [GoValue<'a>]> {
         match self.data {
-            Data::List(list) => Some(list.items),
+            GoData::List(list) => Some(list.items),
             _ => None,
         }
     }
 
     /// The map, unless it is a struct.
-    pub(crate) fn as_map(&self) -> Option<&'a Map<'a>> {
+    pub(crate) fn as_map(&self) -> Option<&'a GoMap<'a>> {
         match self.data {
-            Data::Map(map) if !matches!(map.kind.get(), MapKind::Struct(_)) => Some(map),
+            GoData::Map(map) if !matches!(map.kind.get(), MapKind::Struct(_)) => Some(map),
             _ => None,
         }
     }
@@ -258,22 +258,22 @@ impl<'a> Value<'a> {
     /// The name of its Go type.
     pub(super) fn type_name(&self) -> &'static str {
         match self.data {
-            Data::Nil | Data::Invalid => "<nil>",
-            Data::Bool(_) => "bool",
-            Data::Int(_) => "int",
-            Data::Int64(_) => "int64",
-            Data::Float(_) => "float64",
-            Data::Str(_) => "string",
-            Data::Bytes(_) => "[]uint8",
-            Data::Time(_) => "time.Time",
-            Data::Duration(_) => "time.Duration",
-            Data::List(list) => match list.kind {
+            GoData::Nil | GoData::Invalid => "<nil>",
+            GoData::Bool(_) => "bool",
+            GoData::Int(_) => "int",
+            GoData::Int64(_) => "int64",
+            GoData::Float(_) => "float64",
+            GoData::Str(_) => "string",
+            GoData::Bytes(_) => "[]uint8",
+            GoData::Time(_) => "time.Time",
+            GoData::Duration(_) => "time.Duration",
+            GoData::List(list) => match list.kind {
                 ListKind::Any | ListKind::Nil => "[]interface {}",
                 ListKind::Strings => "[]string",
                 ListKind::Ints => "[]int",
                 ListKind::Versions => "common.VersionSet",
             },
-            Data::Map(map) => match map.kind.get() {
+            GoData::Map(map) => match map.kind.get() {
                 MapKind::Any => "map[string]interface {}",
                 MapKind::Values(name) => name,
                 MapKind::Strings | MapKind::Nil => "map[string]string",
@@ -286,12 +286,12 @@ impl<'a> Value<'a> {
     /// The name of its `reflect.Kind`.
     pub(super) fn kind_name(&self) -> &'static str {
         match self.data {
-            Data::Nil | Data::Invalid => "invalid",
-            Data::Bytes(_) | Data::List(_) => "slice",
-            Data::Duration(_) => "int64",
-            Data::Map(_) if self.as_map().is_some() => "map",
-            Data::Map(_) if self.type_name().starts_with('*') => "ptr",
-            Data::Map(_) | Data::Time(_) => "struct",
+            GoData::Nil | GoData::Invalid => "invalid",
+            GoData::Bytes(_) | GoData::List(_) => "slice",
+            GoData::Duration(_) => "int64",
+            GoData::Map(_) if self.as_map().is_some() => "map",
+            GoData::Map(_) if self.type_name().starts_with('*') => "ptr",
+            GoData::Map(_) | GoData::Time(_) => "struct",
             _ => self.type_name(),
         }
     }
@@ -299,19 +299,21 @@ impl<'a> Value<'a> {
     /// Go's `reflect.DeepEqual`. One of the two values must be finite.
     pub(super) fn equals(&self, other: &Self) -> bool {
         match (self.data, other.data) {
-            (Data::Bool(a), Data::Bool(b)) => a == b,
-            (Data::Int(a), Data::Int(b))
-            | (Data::Int64(a), Data::Int64(b))
-            | (Data::Time(a), Data::Time(b))
-            | (Data::Duration(a), Data::Duration(b)) => a == b,
-            (Data::Float(a), Data::Float(b)) => a == b,
-            (Data::Str(a), Data::Str(b)) | (Data::Bytes(a), Data::Bytes(b)) => a.text == b.text,
-            (Data::List(a), Data::List(b)) => {
+            (GoData::Bool(a), GoData::Bool(b)) => a == b,
+            (GoData::Int(a), GoData::Int(b))
+            | (GoData::Int64(a), GoData::Int64(b))
+            | (GoData::Time(a), GoData::Time(b))
+            | (GoData::Duration(a), GoData::Duration(b)) => a == b,
+            (GoData::Float(a), GoData::Float(b)) => a == b,
+            (GoData::Str(a), GoData::Str(b)) | (GoData::Bytes(a), GoData::Bytes(b)) => {
+                a.text == b.text
+            }
+            (GoData::List(a), GoData::List(b)) => {
                 a.kind == b.kind
                     && a.items.len() == b.items.len()
                     && a.items.iter().zip(b.items).all(|(a, b)| a.equals(b))
             }
-            (Data::Map(a), Data::Map(b)) if a.kind == b.kind => {
+            (GoData::Map(a), GoData::Map(b)) if a.kind == b.kind => {
                 let (a, b) = (a.entries(), b.entries());
                 a.len() == b.len()
                     && a.iter()

@@ -4,13 +4,13 @@
 
 use seaworthy_base::span::Span;
 
-use super::exec::Engine;
+use super::exec::Executor;
 use super::functions::Function;
 use super::heap::Heap;
-use super::scope::Scope;
-use super::syntax::Node;
-use super::text::Role;
-use super::value::Value;
+use super::scope::RunningTemplate;
+use super::syntax::TemplateNode;
+use super::text::SourceRole;
+use super::value::GoValue;
 
 /// How a value can differ in a real installation, in ascending order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,7 +24,7 @@ pub(crate) enum Variation {
 }
 
 /// The variation of a function's result. `read` is that of everything it has read.
-pub(super) fn of_call(name: &str, args: &[Value<'_>], read: Variation) -> Variation {
+pub(super) fn call_variation(name: &str, args: &[GoValue<'_>], read: Variation) -> Variation {
     let deciding = match name {
         "lookup" | "getHostByName" | "randInt" | "shuffle" => return Variation::Any,
         "now" | "ago" | "date" | "dateInZone" | "date_in_zone" | "htmlDate" | "htmlDateInZone"
@@ -47,7 +47,7 @@ pub(super) fn of_call(name: &str, args: &[Value<'_>], read: Variation) -> Variat
         | "unixEpoch" | "dateModify" | "list" | "dict" | "required" => &[],
         _ => return Variation::Any,
     };
-    match deciding.iter().any(Value::varies) {
+    match deciding.iter().any(GoValue::varies) {
         true => Variation::Any,
         false => read,
     }
@@ -57,7 +57,8 @@ pub(super) fn of_call(name: &str, args: &[Value<'_>], read: Variation) -> Variat
 #[must_use]
 pub fn has_varying_call(text: &str) -> bool {
     let is_varying = |word: &str| {
-        Function::named(word).is_some() && of_call(word, &[], Variation::None) != Variation::None
+        Function::named(word).is_some()
+            && call_variation(word, &[], Variation::None) != Variation::None
     };
     let actions = text.split_once("{{").map_or("", |(_, actions)| actions);
     actions
@@ -73,7 +74,7 @@ pub(super) fn is_mutation(name: &str) -> bool {
     )
 }
 
-impl Value<'_> {
+impl GoValue<'_> {
     pub(super) fn varies(&self) -> bool {
         self.source.variation != Variation::None
     }
@@ -86,11 +87,11 @@ impl Heap {
     }
 }
 
-impl<'a> Engine<'a> {
+impl<'a> Executor<'a> {
     /// Records that the current operand reads a value.
-    pub(super) fn read(&self, value: Value<'a>) {
+    pub(super) fn read(&self, value: GoValue<'a>) {
         let is_variable = || {
-            value.source.role == Role::Value
+            value.source.role == SourceRole::Value
                 && value
                     .as_str()
                     .is_some_and(|text| self.heap.spend_bytes(text.len()) && text.contains("${"))
@@ -102,14 +103,14 @@ impl<'a> Engine<'a> {
     }
 
     /// Records that the expression at `span` can give other output in a real installation. The first one of a file is enough.
-    pub(super) fn undecided_at(&mut self, scope: &Scope<'_, 'a>, span: Span) {
+    pub(super) fn undecided_at(&mut self, scope: &RunningTemplate<'_, 'a>, span: Span) {
         self.undecided.get_or_insert_with(|| scope.source(span));
     }
 }
 
 /// Whether nodes print only white space.
-pub(super) fn are_blank(nodes: &[Node], scope: &Scope<'_, '_>) -> bool {
-    nodes
-        .iter()
-        .all(|node| matches!(node, Node::Text(span) if scope.slice(*span).trim().is_empty()))
+pub(super) fn are_blank(nodes: &[TemplateNode], scope: &RunningTemplate<'_, '_>) -> bool {
+    nodes.iter().all(
+        |node| matches!(node, TemplateNode::Text(span) if scope.slice(*span).trim().is_empty()),
+    )
 }

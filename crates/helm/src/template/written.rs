@@ -5,26 +5,26 @@ use seaworthy_yaml::{Kind, Node, Scalar, Style, Syntax, Tree};
 
 use super::heap::{Heap, MAX_DEPTH};
 use super::parse::SyntaxError;
-use super::text::{MAX_TEXT, Text, TextBuilder};
-use super::value::{Data, Entry, ListKind, MapKind, Value};
+use super::text::{MAX_TEXT, TextBuilder, TracedText};
+use super::value::{GoData, GoMapEntry, GoValue, ListKind, MapKind};
 
 /// A value in a file, with aliases and merges resolved. Unlike a [`Value`], it outlives a rendering.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Written {
+pub(crate) struct WrittenValue {
     /// For a string without escapes, the characters between the quotes.
     pub span: Span,
-    pub content: Content,
+    pub content: WrittenContent,
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) enum Content {
+pub(crate) enum WrittenContent {
     #[default]
     Null,
     Bool(bool),
     Number(f64),
     /// A string and, for a literal block, the offset of each of its lines.
     Str(Box<str>, Box<[u32]>),
-    List(Vec<Written>),
+    List(Vec<WrittenValue>),
     Map(Vec<WrittenEntry>),
 }
 
@@ -34,10 +34,10 @@ pub(crate) struct WrittenEntry {
     pub key_span: Span,
     /// Whether it has an anchor, or came through an alias or a merge.
     pub is_shared: bool,
-    pub value: Written,
+    pub value: WrittenValue,
 }
 
-impl Written {
+impl WrittenValue {
     /// Reads the documents that are not empty.
     pub(crate) fn parse_all(text: &str, syntax: Syntax) -> Vec<Result<Self, SyntaxError>> {
         let mut tree = Tree::default();
@@ -70,23 +70,23 @@ impl Written {
             |entry: &WrittenEntry| size_of::<WrittenEntry>() + entry.key.len() + entry.value.size();
         size_of::<Self>()
             + match &self.content {
-                Content::Str(text, _) => text.len(),
-                Content::List(items) => items.iter().map(Self::size).sum(),
-                Content::Map(entries) => entries.iter().map(of_entry).sum(),
+                WrittenContent::Str(text, _) => text.len(),
+                WrittenContent::List(items) => items.iter().map(Self::size).sum(),
+                WrittenContent::Map(entries) => entries.iter().map(of_entry).sum(),
                 _ => 0,
             }
     }
 
     pub(crate) fn entries(&self) -> &[WrittenEntry] {
         match &self.content {
-            Content::Map(entries) => entries,
+            WrittenContent::Map(entries) => entries,
             _ => &[],
         }
     }
 
     pub(crate) fn items(&self) -> &[Self] {
         match &self.content {
-            Content::List(items) => items,
+            WrittenContent::List(items) => items,
             _ => &[],
         }
     }
@@ -114,10 +114,10 @@ impl Written {
     /// The scalar as Helm decodes it into a string field; empty for anything else.
     pub(crate) fn text(&self) -> String {
         match &self.content {
-            Content::Str(text, _) => text.to_string(),
-            Content::Bool(value) => value.to_string(),
-            Content::Number(value) if value.fract() == 0.0 => value.to_string(),
-            Content::Number(value) => (*value as f32).to_string(),
+            WrittenContent::Str(text, _) => text.to_string(),
+            WrittenContent::Bool(value) => value.to_string(),
+            WrittenContent::Number(value) if value.fract() == 0.0 => value.to_string(),
+            WrittenContent::Number(value) => (*value as f32).to_string(),
             _ => String::new(),
         }
     }
@@ -125,24 +125,24 @@ impl Written {
     /// Go's message for decoding this into another type.
     pub(crate) fn mismatch(&self, go_type: &str) -> String {
         let found = match self.content {
-            Content::Null => "null",
-            Content::Bool(_) => "bool",
-            Content::Number(_) => "number",
-            Content::Str(..) => "string",
-            Content::List(_) => "array",
-            Content::Map(_) => "object",
+            WrittenContent::Null => "null",
+            WrittenContent::Bool(_) => "bool",
+            WrittenContent::Number(_) => "number",
+            WrittenContent::Str(..) => "string",
+            WrittenContent::List(_) => "array",
+            WrittenContent::Map(_) => "object",
         };
         format!("json: cannot unmarshal {found} into Go value of type {go_type}")
     }
 
     /// Converts it to a value. `document` has the sources of the text that was parsed.
-    pub(crate) fn to_value<'a>(&self, heap: &'a Heap, document: &Text<'_>) -> Value<'a> {
+    pub(crate) fn to_value<'a>(&self, heap: &'a Heap, document: &TracedText<'_>) -> GoValue<'a> {
         let mut source = document.source_of(self.span.range());
         let data = match &self.content {
-            Content::Null => Data::Nil,
-            Content::Bool(value) => Data::Bool(*value),
-            Content::Number(value) => Data::Float(*value),
-            Content::Str(text, lines) => {
+            WrittenContent::Null => GoData::Nil,
+            WrittenContent::Bool(value) => GoData::Bool(*value),
+            WrittenContent::Number(value) => GoData::Float(*value),
+            WrittenContent::Str(text, lines) => {
                 let is_copy = text.len() == self.span.len();
                 let mut out = TextBuilder::default();
                 if !lines.is_empty() {
@@ -159,13 +159,13 @@ impl Written {
                 }
                 heap.text(&out).data
             }
-            Content::List(items) => heap.list(
+            WrittenContent::List(items) => heap.list(
                 ListKind::Any,
                 items.iter().map(|item| item.to_value(heap, document)),
             ),
-            Content::Map(entries) => Data::Map(heap.map(
+            WrittenContent::Map(entries) => GoData::Map(heap.map(
                 MapKind::Any,
-                entries.iter().map(|entry| Entry {
+                entries.iter().map(|entry| GoMapEntry {
                     key: heap.alloc_str(&entry.key),
                     key_source: document.source_of(entry.key_span.range()),
                     value: entry.value.to_value(heap, document),
@@ -200,7 +200,7 @@ pub(crate) fn yaml_error(text: &str, error: &seaworthy_yaml::Error) -> String {
 }
 
 /// `room` is the number of bytes that the result can still take: aliases multiply their content.
-fn convert(node: Node<'_>, depth: usize, room: &mut usize) -> Result<Written, SyntaxError> {
+fn convert(node: Node<'_>, depth: usize, room: &mut usize) -> Result<WrittenValue, SyntaxError> {
     let mut span = node.span();
     let key_span = node.key().map(Node::span);
     let own_bytes = if node.kind() == Kind::Scalar {
@@ -217,7 +217,7 @@ fn convert(node: Node<'_>, depth: usize, room: &mut usize) -> Result<Written, Sy
         ));
     }
     let content = match (node.kind(), node.scalar()) {
-        (Kind::Sequence, _) => Content::List(
+        (Kind::Sequence, _) => WrittenContent::List(
             node.items()
                 .map(|item| convert(item, depth + 1, room))
                 .collect::<Result<_, _>>()?,
@@ -231,10 +231,10 @@ fn convert(node: Node<'_>, depth: usize, room: &mut usize) -> Result<Written, Sy
                     value: convert(value, depth + 1, room)?,
                 })
             });
-            Content::Map(entries.collect::<Result<_, SyntaxError>>()?)
+            WrittenContent::Map(entries.collect::<Result<_, SyntaxError>>()?)
         }
-        (_, Scalar::Null) => Content::Null,
-        (_, Scalar::Bool(value)) => Content::Bool(value),
+        (_, Scalar::Null) => WrittenContent::Null,
+        (_, Scalar::Bool(value)) => WrittenContent::Bool(value),
         (_, Scalar::Str(text)) => {
             let is_quoted = matches!(node.style(), Style::Single | Style::Double);
             if is_quoted && !text.is_empty() && text.len() + 2 == span.len() {
@@ -244,10 +244,10 @@ fn convert(node: Node<'_>, depth: usize, room: &mut usize) -> Result<Written, Sy
                 };
             }
             let lines = line_offsets(node, &text).unwrap_or_default();
-            Content::Str(text.into(), lines)
+            WrittenContent::Str(text.into(), lines)
         }
-        (_, Scalar::Int(0)) if node.raw().starts_with("-0.") => Content::Number(-0.0),
-        _ => Content::Number(node.as_f64().unwrap_or_default()),
+        (_, Scalar::Int(0)) if node.raw().starts_with("-0.") => WrittenContent::Number(-0.0),
+        _ => WrittenContent::Number(node.as_f64().unwrap_or_default()),
     };
     // A collection or an absent value is best shown by its key.
     if span.is_empty() || node.kind() != Kind::Scalar && !node.is_empty() {
@@ -258,14 +258,14 @@ fn convert(node: Node<'_>, depth: usize, room: &mut usize) -> Result<Written, Sy
             ..span
         });
     }
-    Ok(Written { span, content })
+    Ok(WrittenValue { span, content })
 }
 
 fn line_offsets(node: Node<'_>, text: &str) -> Option<Box<[u32]>> {
     if node.style() != Style::Literal {
         return None;
     }
-    let whole = Text::new(node.source_text(), super::Source::default());
+    let whole = TracedText::new(node.source_text(), super::TextSource::default());
     let mut written = node.raw().lines().skip(1);
     let offsets = text.lines().map(|line| {
         let written = written.next().unwrap_or_default();

@@ -1,27 +1,27 @@
 //! `toYaml` and `toYamlPretty`: the output of go-yaml v2 and v3, character for character, because charts hash it.
 
 use seaworthy_yaml::write::{
-    Style, compare_keys, is_break, style_of, {self},
+    QuoteStyle, compare_keys, is_break, style_of, {self},
 };
 
 use super::heap::Heap;
-use super::text::{Text, TextBuilder};
-use super::value::{Data, Value};
+use super::text::{TextBuilder, TracedText};
+use super::value::{GoData, GoValue};
 use super::{format, json};
 
 /// The YAML of a finite value, without the final line break.
-pub(super) fn to_yaml<'a>(heap: &'a Heap, value: Value<'a>, is_pretty: bool) -> TextBuilder {
+pub(super) fn to_yaml<'a>(heap: &'a Heap, value: GoValue<'a>, is_pretty: bool) -> TextBuilder {
     let mut emitter = Emitter {
         heap,
         out: TextBuilder::default(),
         is_pretty,
     };
-    emitter.node(value, 0, Position::Root);
+    emitter.node(value, 0, YamlPosition::Root);
     emitter.out
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Position {
+enum YamlPosition {
     Root,
     /// After `key:`.
     Value,
@@ -42,12 +42,12 @@ impl<'a> Emitter<'a> {
     }
 
     /// `indent` is the column of the node's own entries or continuation lines.
-    fn node(&mut self, value: Value<'a>, indent: usize, position: Position) {
+    fn node(&mut self, value: GoValue<'a>, indent: usize, position: YamlPosition) {
         let value = json::marshal(self.heap, value);
-        let follows_key = position == Position::Value;
+        let follows_key = position == YamlPosition::Value;
         match value.data {
             _ if self.out.is_full() => {}
-            Data::List(list) if value.is_true() => {
+            GoData::List(list) if value.is_true() => {
                 let indent = if follows_key && !self.is_pretty {
                     indent - 2
                 } else {
@@ -58,10 +58,10 @@ impl<'a> Emitter<'a> {
                         self.new_line(indent);
                     }
                     self.out.push_str("- ");
-                    self.node(*item, indent + 2, Position::Item);
+                    self.node(*item, indent + 2, YamlPosition::Item);
                 }
             }
-            Data::Map(map) if value.is_true() => {
+            GoData::Map(map) if value.is_true() => {
                 let mut entries = map.json_entries();
                 entries.sort_by(|a, b| compare_keys(a.key, b.key));
                 for (index, entry) in entries.iter().enumerate() {
@@ -79,9 +79,9 @@ impl<'a> Emitter<'a> {
                         entry.value,
                         indent + 2,
                         if is_simple {
-                            Position::Value
+                            YamlPosition::Value
                         } else {
-                            Position::Item
+                            YamlPosition::Item
                         },
                     );
                 }
@@ -96,12 +96,12 @@ impl<'a> Emitter<'a> {
         }
     }
 
-    fn atom(&self, value: Value<'a>) -> String {
+    fn atom(&self, value: GoValue<'a>) -> String {
         match value.data {
-            Data::List(_) => "[]".to_owned(),
-            Data::Map(_) => "{}".to_owned(),
+            GoData::List(_) => "[]".to_owned(),
+            GoData::Map(_) => "{}".to_owned(),
             // `toYaml` goes through JSON, from which a whole number comes back as an integer.
-            Data::Float(number) => match json::atom(value).parse::<i128>() {
+            GoData::Float(number) => match json::atom(value).parse::<i128>() {
                 Ok(whole)
                     if !self.is_pretty && (i64::MIN.into()..=u64::MAX.into()).contains(&whole) =>
                 {
@@ -113,7 +113,7 @@ impl<'a> Emitter<'a> {
         }
     }
 
-    fn string(&mut self, text: &Text<'_>, indent: usize, can_fold: bool) {
+    fn string(&mut self, text: &TracedText<'_>, indent: usize, can_fold: bool) {
         // go-yaml v3 allows tabs in a block.
         let has_block_tabs = self.is_pretty && text.text.contains('\n');
         match if has_block_tabs {
@@ -121,8 +121,8 @@ impl<'a> Emitter<'a> {
         } else {
             style_of(text.text)
         } {
-            Style::Literal => self.literal(text, indent),
-            Style::Plain if !text.text.contains(' ') => self.out.push(text),
+            QuoteStyle::Literal => self.literal(text, indent),
+            QuoteStyle::Plain if !text.text.contains(' ') => self.out.push(text),
             style => {
                 self.out.push_from(style.quote(), text.quote_source());
                 let escaper = style.escaper(
@@ -136,7 +136,7 @@ impl<'a> Emitter<'a> {
         }
     }
 
-    fn literal(&mut self, text: &Text<'_>, indent: usize) {
+    fn literal(&mut self, text: &TracedText<'_>, indent: usize) {
         let (header, body) = write::literal(text.text);
         self.out.push_from(&header, text.source);
         for line in body.split('\n') {

@@ -6,11 +6,11 @@ mod reads;
 use seaworthy_base::budget::Budget;
 use seaworthy_base::value::near;
 
-use super::template::{Content, Written, WrittenEntry};
+use super::template::{WrittenContent, WrittenEntry, WrittenValue};
 use super::{Chart, FileSpan, ValuesLayer};
 use reads::{ANY, KeyId, ROOT};
 
-pub(super) use reads::Reads;
+pub(super) use reads::ValueReads;
 
 /// Upper limit for the results per values file, each of which needs a search for similar keys.
 const MAX_RESULTS: usize = 200;
@@ -46,7 +46,11 @@ impl Chart {
     /// The values that the chart's templates use without a test or default, and that are not in `values.yaml`, its comments or the schema.
     #[must_use]
     pub fn undefined_values(&self) -> Vec<UnmatchedKey> {
-        let (reads, layer, empty) = (self.reads(), self.root.values.as_ref(), Written::default());
+        let (reads, layer, empty) = (
+            self.reads(),
+            self.root.values.as_ref(),
+            WrittenValue::default(),
+        );
         let text = layer
             .and_then(|layer| self.text_of(layer.path.as_ref()?))
             .unwrap_or_default();
@@ -158,32 +162,35 @@ impl Chart {
             .flat_map(ValuesLayer::documents)
             .next();
         reads::mentions(text[start..].lines().next().unwrap_or_default()).any(|path| {
-            let value = defaults
-                .and_then(|defaults| path.split('.').skip(1).try_fold(defaults, Written::get));
-            value.is_some_and(|value| matches!(value.content, Content::Null))
+            let value = defaults.and_then(|defaults| {
+                path.split('.')
+                    .skip(1)
+                    .try_fold(defaults, WrittenValue::get)
+            });
+            value.is_some_and(|value| matches!(value.content, WrittenContent::Null))
         })
     }
 
-    fn reads(&self) -> &Reads {
+    fn reads(&self) -> &ValueReads {
         self.reads_within(&Budget::unlimited())
     }
 
     /// The first call analyzes the templates, and charges its budget.
-    pub(super) fn reads_within(&self, budget: &Budget) -> &Reads {
+    pub(super) fn reads_within(&self, budget: &Budget) -> &ValueReads {
         self.reads
             .get_or_init(|| super::render::with_large_stack(|| analysis::analyze(self, budget)))
     }
 }
 
-fn is_empty(value: &Written) -> bool {
-    matches!(value.content, Content::Null | Content::Map(_))
+fn is_empty(value: &WrittenValue) -> bool {
+    matches!(value.content, WrittenContent::Null | WrittenContent::Map(_))
         && value.entries().iter().all(|entry| is_empty(&entry.value))
 }
 
 /// Visits the strings that `tpl` might execute.
-fn each_template<'w>(value: &'w Written, visit: &mut impl FnMut(&'w str)) {
+fn each_template<'w>(value: &'w WrittenValue, visit: &mut impl FnMut(&'w str)) {
     match &value.content {
-        Content::Str(text, _) if text.contains("{{") => visit(text),
+        WrittenContent::Str(text, _) if text.contains("{{") => visit(text),
         _ => value
             .items()
             .iter()
@@ -192,13 +199,13 @@ fn each_template<'w>(value: &'w Written, visit: &mut impl FnMut(&'w str)) {
     }
 }
 
-fn unused(reads: &Reads, layers: &[ValuesLayer], is_from_user: bool) -> Vec<UnmatchedKey> {
+fn unused(reads: &ValueReads, layers: &[ValuesLayer], is_from_user: bool) -> Vec<UnmatchedKey> {
     let mut all = Vec::new();
     for (layer, file) in layers
         .iter()
         .filter_map(|layer| Some((layer, layer.path.as_ref()?)))
     {
-        let mut search = Search {
+        let mut search = KeySearch {
             reads,
             file,
             is_from_user,
@@ -213,17 +220,17 @@ fn unused(reads: &Reads, layers: &[ValuesLayer], is_from_user: bool) -> Vec<Unma
     all
 }
 
-struct Search<'s> {
-    reads: &'s Reads,
+struct KeySearch<'s> {
+    reads: &'s ValueReads,
     file: &'s std::sync::Arc<str>,
     is_from_user: bool,
     path: Vec<&'s str>,
     found: Vec<UnmatchedKey>,
 }
 
-impl<'s> Search<'s> {
+impl<'s> KeySearch<'s> {
     /// `keys` are all reads that match the path of `value`.
-    fn visit(&mut self, value: &'s Written, keys: &[KeyId]) {
+    fn visit(&mut self, value: &'s WrittenValue, keys: &[KeyId]) {
         let reads = self.reads;
         if keys.len() > 64
             || keys.iter().any(|&key| reads[key].is_whole)
@@ -272,7 +279,7 @@ impl<'s> Search<'s> {
     }
 
     fn is_excused(&self, entry: &WrittenEntry) -> bool {
-        fn has_anchor(value: &Written) -> bool {
+        fn has_anchor(value: &WrittenValue) -> bool {
             value
                 .entries()
                 .iter()
@@ -294,7 +301,7 @@ impl<'s> Search<'s> {
     }
 
     /// A key that templates read and that this file does not set: a sibling with nearly this name, or one level deeper.
-    fn suggestion(&self, name: &str, parent: &Written, keys: &[KeyId]) -> Option<String> {
+    fn suggestion(&self, name: &str, parent: &WrittenValue, keys: &[KeyId]) -> Option<String> {
         let siblings = || {
             keys.iter()
                 .flat_map(|&key| &self.reads[key].children)

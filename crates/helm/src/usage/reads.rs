@@ -19,8 +19,8 @@ pub(super) const ANY: &str = "*";
 const MAX_KEYS: usize = 100_000;
 
 #[derive(Clone, Debug)]
-pub(crate) struct Reads {
-    keys: Vec<Key>,
+pub(crate) struct ValueReads {
+    keys: Vec<ReadKey>,
     /// The values of each chart and subchart.
     pub(super) charts: Vec<KeyId>,
     /// If a helper looks up paths such as `"auth.password"`: the words in the strings of all templates.
@@ -30,7 +30,7 @@ pub(crate) struct Reads {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Key {
+pub(crate) struct ReadKey {
     pub children: BTreeMap<Box<str>, KeyId>,
     /// Whether it is used with everything below it, as by `toYaml`.
     pub is_whole: bool,
@@ -39,10 +39,10 @@ pub(crate) struct Key {
     pub first_use: Option<FileSpan>,
 }
 
-impl Reads {
+impl ValueReads {
     pub(super) fn new() -> Self {
         Self {
-            keys: vec![Key::default(); 2],
+            keys: vec![ReadKey::default(); 2],
             charts: Vec::new(),
             path_words: FxHashSet::default(),
             has_other_defaults: false,
@@ -58,7 +58,7 @@ impl Reads {
             self[parent].is_whole = true;
             return parent;
         }
-        self.keys.push(Key::default());
+        self.keys.push(ReadKey::default());
         self[parent].children.insert(name.into(), new);
         new
     }
@@ -82,16 +82,16 @@ impl Reads {
     }
 }
 
-impl Index<KeyId> for Reads {
-    type Output = Key;
+impl Index<KeyId> for ValueReads {
+    type Output = ReadKey;
 
-    fn index(&self, key: KeyId) -> &Key {
+    fn index(&self, key: KeyId) -> &ReadKey {
         &self.keys[key]
     }
 }
 
-impl IndexMut<KeyId> for Reads {
-    fn index_mut(&mut self, key: KeyId) -> &mut Key {
+impl IndexMut<KeyId> for ValueReads {
+    fn index_mut(&mut self, key: KeyId) -> &mut ReadKey {
         &mut self.keys[key]
     }
 }

@@ -7,9 +7,9 @@ use std::iter;
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use seaworthy_api::Problem;
+use seaworthy_api::FaultKind;
 use seaworthy_api::update::{
-    CLAIM_SIZE, Difference, Reason, Refusal, Stored, claim_size, {self},
+    CLAIM_SIZE, Difference, Refusal, RefusalReason, Stored, claim_size, {self},
 };
 
 use super::{Object, ObjectSet};
@@ -29,7 +29,7 @@ pub struct Previous<'t> {
     pub fixed_size_classes: Arc<FxHashSet<String>>,
 }
 
-/// The result of comparing a set with its previous version. [`Change`] is the way to read it.
+/// The result of comparing a set with its previous version. [`SetChange`] is the way to read it.
 #[derive(Debug)]
 pub struct Comparison<'t> {
     previous: Previous<'t>,
@@ -37,12 +37,12 @@ pub struct Comparison<'t> {
     old_indices: Vec<Option<usize>>,
     new_indices: Vec<Option<usize>>,
     /// Sorted by `index`.
-    updates: Vec<Update<'t>>,
+    updates: Vec<ObjectUpdate<'t>>,
 }
 
 /// An object that exists on both sides and differs.
 #[derive(Debug)]
-pub struct Update<'t> {
+pub struct ObjectUpdate<'t> {
     /// Its index in the new set.
     pub index: usize,
     /// The object before the change.
@@ -57,7 +57,7 @@ pub struct Update<'t> {
 
 /// Both versions of a set. Parameters named `old` are indices into the old one, and `index` into the new one.
 #[derive(Clone, Copy, Debug)]
-pub struct Change<'s, 't> {
+pub struct SetChange<'s, 't> {
     /// The set before the change.
     pub old: &'s ObjectSet<'t>,
     /// The set after it.
@@ -74,9 +74,9 @@ impl<'t> ObjectSet<'t> {
 
     /// The change to the set; `None` without `--since` or `--diff-base`, or if its texts are unchanged.
     #[must_use]
-    pub fn change(&self) -> Option<Change<'_, 't>> {
+    pub fn change(&self) -> Option<SetChange<'_, 't>> {
         let comparison = self.comparison.get()?;
-        Some(Change {
+        Some(SetChange {
             old: &comparison.previous.set,
             new: self,
             comparison,
@@ -125,7 +125,7 @@ impl<'t> Comparison<'t> {
                     (old_indices[index], new_indices[old]) = (Some(old), Some(index));
                     updates.extend(
                         (!by_text)
-                            .then(|| Update::new(&previous, old, set, index))
+                            .then(|| ObjectUpdate::new(&previous, old, set, index))
                             .flatten(),
                     );
                 }
@@ -155,7 +155,7 @@ pub fn identity<'o>(object: &'o Object<'_>) -> [&'o str; 4] {
     ]
 }
 
-impl<'t> Update<'t> {
+impl<'t> ObjectUpdate<'t> {
     fn new(
         previous: &Previous<'t>,
         old_index: usize,
@@ -176,10 +176,12 @@ impl<'t> Update<'t> {
             &before.kind,
             set.cluster.minor(),
         );
-        let is_invalid =
-            verdict.faults.iter().any(|fault| {
-                matches!(fault.problem, Problem::Unreadable(_) | Problem::Unquoted(_))
-            }) || !verdict.refusals.is_empty();
+        let is_invalid = verdict.faults.iter().any(|fault| {
+            matches!(
+                fault.problem,
+                FaultKind::Unreadable(_) | FaultKind::Unquoted(_)
+            )
+        }) || !verdict.refusals.is_empty();
         if before.api_version == object.api_version
             && object.root.at("/metadata/name").is_some()
             && !is_invalid
@@ -216,7 +218,7 @@ impl<'t> Update<'t> {
             refusals.push(Refusal {
                 field: CLAIM_SIZE.to_owned(),
                 node: new.nearest(CLAIM_SIZE),
-                reason: Reason::Grows,
+                reason: RefusalReason::Grows,
             });
         }
         // `kubectl apply` and Helm remove the leftover of a Deployment; server-side apply does not.
@@ -226,7 +228,7 @@ impl<'t> Update<'t> {
                 .next()
                 .is_some_and(|deployer| deployer.applies_server_side(object))
         {
-            refusals.retain(|refusal| refusal.reason != Reason::LeftoverStrategy);
+            refusals.retain(|refusal| refusal.reason != RefusalReason::LeftoverStrategy);
         }
         Some(Self {
             index,
@@ -246,16 +248,16 @@ impl<'t> Update<'t> {
     }
 }
 
-impl<'s, 't> Change<'s, 't> {
+impl<'s, 't> SetChange<'s, 't> {
     /// The objects that exist on both sides and differ.
     #[must_use]
-    pub fn updates(self) -> &'s [Update<'t>] {
+    pub fn updates(self) -> &'s [ObjectUpdate<'t>] {
         &self.comparison.updates
     }
 
     /// How an object differs; `None` if it is new or unchanged.
     #[must_use]
-    pub fn update(self, index: usize) -> Option<&'s Update<'t>> {
+    pub fn update(self, index: usize) -> Option<&'s ObjectUpdate<'t>> {
         self.updates().get(
             self.updates()
                 .binary_search_by_key(&index, |update| update.index)

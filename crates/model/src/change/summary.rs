@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use seaworthy_api::update::Reason;
+use seaworthy_api::update::RefusalReason;
 use seaworthy_base::finding::{Action, FieldChange, ObjectChange};
 
-use super::{Change, Deployer, Update};
+use super::{Deployer, ObjectUpdate, SetChange};
 use crate::ObjectSet;
 
 /// The last keys of the fields whose values are shown. Other values might be secret.
@@ -31,7 +31,7 @@ const TOOL_GROUPS: [&str; 8] = [
     "skaffold",
 ];
 
-impl Change<'_, '_> {
+impl SetChange<'_, '_> {
     /// One entry for each object that the change affects. `is_listed` filters the created ones by their index.
     #[must_use]
     pub fn summary(self, is_listed: impl Fn(usize) -> bool) -> Vec<ObjectChange> {
@@ -57,7 +57,7 @@ impl Change<'_, '_> {
                 update
                     .refusals
                     .iter()
-                    .any(|refusal| refusal.reason != Reason::Assigned)
+                    .any(|refusal| refusal.reason != RefusalReason::Assigned)
             });
             let action = match update {
                 _ if self.is_reinstalled(index) || is_refused && self.is_forced(index) => {
@@ -102,7 +102,7 @@ impl Change<'_, '_> {
         entries
     }
 
-    fn fields(self, update: &Update<'_>) -> Vec<FieldChange> {
+    fn fields(self, update: &ObjectUpdate<'_>) -> Vec<FieldChange> {
         let mut fields = self.image_changes(update.index);
         let (has_images, is_secret) = (
             !fields.is_empty(),

@@ -7,8 +7,8 @@ use seaworthy_base::budget::MAX_COMPARED_EACH;
 use seaworthy_base::span::{Location, SourceId};
 use seaworthy_yaml::{Kind, Node};
 
-use super::merge::{Budget, Content, Value, typed};
-use super::{ChartValues, Origin};
+use super::merge::{MergedContent, MergedValue, ValuesBudget, typed};
+use super::{ChartValues, NodeOrigin};
 use crate::release::own_values;
 use crate::roles::{chart_of, source_of};
 use crate::{Object, ObjectSet};
@@ -18,11 +18,11 @@ pub type ValuesFiles = FxHashMap<String, SourceId>;
 
 /// One source of values.
 #[derive(Clone, Debug)]
-pub(super) enum Layer<'t> {
+pub(super) enum ValuesSource<'t> {
     Nodes(SourceId, Node<'t>),
     /// Values embedded in a string.
     Text(SourceId, Node<'t>),
-    Setting(Setting<'t>),
+    Setting(SetValue<'t>),
     /// Unreadable values that are assumed to override nothing, such as credentials in a Secret.
     Hidden,
     /// Unreadable values that might override anything.
@@ -31,7 +31,7 @@ pub(super) enum Layer<'t> {
 
 /// A single value, as in `--set`.
 #[derive(Clone, Debug)]
-pub(super) struct Setting<'t> {
+pub(super) struct SetValue<'t> {
     path: Cow<'t, str>,
     source: SourceId,
     /// The node that sets it.
@@ -43,19 +43,23 @@ pub(super) struct Setting<'t> {
 
 impl ChartValues {
     /// Merges the layers. Values below an unread layer are unknown.
-    pub(super) fn merged(layers: Vec<Layer<'_>>, budget: &mut Budget) -> Self {
+    pub(super) fn merged(layers: Vec<ValuesSource<'_>>, budget: &mut ValuesBudget) -> Self {
         let mut is_whole = true;
-        let mut all: Option<Value> = None;
+        let mut all: Option<MergedValue> = None;
         for layer in layers {
             let next = match layer {
-                Layer::Hidden => {
+                ValuesSource::Hidden => {
                     is_whole = false;
                     continue;
                 }
-                Layer::Unread => None,
-                Layer::Nodes(source, node) => Value::of_node(source, node, budget).map(Some),
-                Layer::Text(source, scalar) => Value::of_text(source, scalar, budget),
-                Layer::Setting(setting) => Some(Some(setting.value())),
+                ValuesSource::Unread => None,
+                ValuesSource::Nodes(source, node) => {
+                    MergedValue::from_node(source, node, budget).map(Some)
+                }
+                ValuesSource::Text(source, scalar) => {
+                    MergedValue::from_text(source, scalar, budget)
+                }
+                ValuesSource::Setting(setting) => Some(Some(setting.value())),
             };
             let merged = match (next, all.take()) {
                 (Some(Some(next)), Some(below)) => next.over(below, budget).map(Some),
@@ -69,9 +73,9 @@ impl ChartValues {
     }
 }
 
-impl Setting<'_> {
-    fn value(&self) -> Value {
-        let origin = Origin {
+impl SetValue<'_> {
+    fn value(&self) -> MergedValue {
+        let origin = NodeOrigin {
             location: Location {
                 source: self.source,
                 span: self.node.span().first_line(self.node.source_text()),
@@ -79,10 +83,10 @@ impl Setting<'_> {
             node: self.node.id(),
         };
         let content = self.text.as_deref().map(|text| match self.is_string {
-            true => Content::Text(vec![(text.to_owned(), None)]),
+            true => MergedContent::Text(vec![(text.to_owned(), None)]),
             false => typed(text, origin),
         });
-        Value::of_setting(&self.path, content, origin)
+        MergedValue::from_setting(&self.path, content, origin)
     }
 }
 
@@ -90,14 +94,14 @@ impl Setting<'_> {
 const MAX_BYTES: usize = 4096;
 
 /// The objects and files that releases can refer to.
-pub(super) struct Index<'s, 't> {
+pub(super) struct ValuesSources<'s, 't> {
     files: &'s ValuesFiles,
     /// ConfigMaps and k3s HelmChartConfigs, by kind, name and namespace. An unknown namespace is empty.
     objects: FxHashMap<(&'s str, &'s str, &'s str), Vec<&'s Object<'t>>>,
     plain: FxHashMap<SourceId, Node<'t>>,
 }
 
-impl<'s, 't> Index<'s, 't> {
+impl<'s, 't> ValuesSources<'s, 't> {
     pub(super) fn new(set: &'s ObjectSet<'t>, files: &'s ValuesFiles) -> Self {
         let mut index = Self {
             files,
@@ -124,27 +128,27 @@ impl<'s, 't> Index<'s, 't> {
     }
 
     /// Returns the layers of a release; `None` if it has only inline values.
-    pub(super) fn layers(&self, object: &Object<'t>) -> Option<Vec<Layer<'t>>> {
+    pub(super) fn layers(&self, object: &Object<'t>) -> Option<Vec<ValuesSource<'t>>> {
         chart_of(object)?;
         let layers = match &*object.kind {
-            "HelmRelease" => self.of_flux(object),
-            "HelmChart" => self.of_k3s(object),
-            _ => self.of_argo(object),
+            "HelmRelease" => self.flux_layers(object),
+            "HelmChart" => self.k3s_layers(object),
+            _ => self.argo_layers(object),
         };
-        let is_own = matches!(layers[..], [] | [Layer::Nodes(..)]);
+        let is_own = matches!(layers[..], [] | [ValuesSource::Nodes(..)]);
         (!is_own).then_some(layers)
     }
 
     /// References apply in order, and inline values take precedence:
     /// <https://fluxcd.io/flux/components/helm/helmreleases/#values>.
-    fn of_flux(&self, object: &Object<'t>) -> Vec<Layer<'t>> {
+    fn flux_layers(&self, object: &Object<'t>) -> Vec<ValuesSource<'t>> {
         let spec = object.root.get("spec");
         let files = spec.and_then(|spec| spec.at("/chart/spec/valuesFiles"));
         let files = files.into_iter().flat_map(Node::items);
         // These files are in the chart. `values.yaml` has only its defaults.
         let mut layers: Vec<_> = files
             .filter(|file| file.text() != "values.yaml")
-            .map(|_| Layer::Unread)
+            .map(|_| ValuesSource::Unread)
             .take(1)
             .collect();
         let named = spec.and_then(|spec| spec.get("valuesFrom")).into_iter();
@@ -153,12 +157,12 @@ impl<'s, 't> Index<'s, 't> {
                 .flat_map(Node::items)
                 .map(|one| self.named(object, one)),
         );
-        layers.extend(own_values(object).map(|own| Layer::Nodes(object.source, own)));
+        layers.extend(own_values(object).map(|own| ValuesSource::Nodes(object.source, own)));
         layers
     }
 
     /// The values in a ConfigMap or Secret that a release of Flux names.
-    fn named(&self, object: &Object<'t>, named: Node<'t>) -> Layer<'t> {
+    fn named(&self, object: &Object<'t>, named: Node<'t>) -> ValuesSource<'t> {
         let text = |key| named.get(key).map(Node::text);
         let name = text("name").unwrap_or_default();
         let key = text("valuesKey").unwrap_or("values.yaml".into());
@@ -169,15 +173,17 @@ impl<'s, 't> Index<'s, 't> {
         let Some(path) = named.get("targetPath") else {
             return match found {
                 Some(found) => found,
-                None if text("kind").as_deref() == Some("Secret") => Layer::Hidden,
-                None => Layer::Unread,
+                None if text("kind").as_deref() == Some("Secret") => ValuesSource::Hidden,
+                None => ValuesSource::Unread,
             };
         };
         let value = match found {
-            Some(Layer::Text(_, value)) if value.raw().len() <= MAX_BYTES => Some(value.text()),
+            Some(ValuesSource::Text(_, value)) if value.raw().len() <= MAX_BYTES => {
+                Some(value.text())
+            }
             _ => None,
         };
-        Layer::Setting(Setting {
+        ValuesSource::Setting(SetValue {
             path: path.text(),
             source: object.source,
             node: path,
@@ -187,27 +193,32 @@ impl<'s, 't> Index<'s, 't> {
     }
 
     /// Returns the value of a key, if exactly one ConfigMap has the name.
-    fn in_config_map(&self, object: &Object<'t>, name: &str, key: &str) -> Option<Layer<'t>> {
+    fn in_config_map(
+        &self,
+        object: &Object<'t>,
+        name: &str,
+        key: &str,
+    ) -> Option<ValuesSource<'t>> {
         let written =
             places(object).filter_map(|place| self.objects.get(&("ConfigMap", name, place)));
         let mut all = written.flatten().take(MAX_COMPARED_EACH).filter_map(|map| {
             let value = map.root.get("data")?.get(key)?;
-            Some(Layer::Text(map.source, value))
+            Some(ValuesSource::Text(map.source, value))
         });
         all.next().filter(|_| all.next().is_none())
     }
 
-    fn file(&self, source: SourceId) -> Option<Layer<'t>> {
+    fn file(&self, source: SourceId) -> Option<ValuesSource<'t>> {
         let root = *self.plain.get(&source)?;
-        (root.kind() == Kind::Mapping).then_some(Layer::Nodes(source, root))
+        (root.kind() == Kind::Mapping).then_some(ValuesSource::Nodes(source, root))
     }
 
     /// In increasing precedence: `valuesContent`, a HelmChartConfig of the same name, and `set`
     /// (<https://github.com/k3s-io/helm-controller/blob/master/pkg/controllers/chart/chart.go>).
-    fn of_k3s(&self, object: &Object<'t>) -> Vec<Layer<'t>> {
+    fn k3s_layers(&self, object: &Object<'t>) -> Vec<ValuesSource<'t>> {
         let content = |object: &Object<'t>| {
             let text = object.root.at("/spec/valuesContent")?;
-            Some(Layer::Text(object.source, text))
+            Some(ValuesSource::Text(object.source, text))
         };
         let configs = places(object)
             .filter_map(|place| self.objects.get(&("HelmChartConfig", &*object.name, place)));
@@ -217,7 +228,7 @@ impl<'s, 't> Index<'s, 't> {
             .find_map(|config| content(config));
         let secrets = object.root.at("/spec/valuesSecrets");
         let settings = object.root.entries_at("/spec/set").map(|value| {
-            Layer::Setting(Setting {
+            ValuesSource::Setting(SetValue {
                 path: value.key_text().unwrap_or_default(),
                 source: object.source,
                 node: value,
@@ -227,14 +238,14 @@ impl<'s, 't> Index<'s, 't> {
         });
         let files = content(object).into_iter().chain(config);
         files
-            .chain(secrets.map(|_| Layer::Hidden))
+            .chain(secrets.map(|_| ValuesSource::Hidden))
             .chain(settings)
             .collect()
     }
 
     /// In increasing precedence: `valueFiles`, `valuesObject` or else `values`, and `parameters`
     /// (<https://argo-cd.readthedocs.io/en/stable/user-guide/helm/>).
-    fn of_argo(&self, object: &Object<'t>) -> Vec<Layer<'t>> {
+    fn argo_layers(&self, object: &Object<'t>) -> Vec<ValuesSource<'t>> {
         let helm = source_of(object).and_then(|source| source.get("helm"));
         let items = |key| {
             let list = helm.and_then(|helm| helm.get(key)).into_iter();
@@ -244,16 +255,16 @@ impl<'s, 't> Index<'s, 't> {
         let files = files.map(|file| {
             let named = self.files.get(&*file.text());
             let found = named.and_then(|named| self.file(*named));
-            found.unwrap_or(Layer::Unread)
+            found.unwrap_or(ValuesSource::Unread)
         });
         let text = helm.and_then(|helm| helm.get("values"));
         let own = match own_values(object) {
-            Some(own) => Some(Layer::Nodes(object.source, own)),
-            None => text.map(|text| Layer::Text(object.source, text)),
+            Some(own) => Some(ValuesSource::Nodes(object.source, own)),
+            None => text.map(|text| ValuesSource::Text(object.source, text)),
         };
         let setting = |parameter: Node<'t>, is_known: bool| {
             let value = parameter.get("value");
-            Some(Layer::Setting(Setting {
+            Some(ValuesSource::Setting(SetValue {
                 path: parameter.get("name")?.text(),
                 source: object.source,
                 node: value.or_else(|| parameter.get("path")).unwrap_or(parameter),

@@ -4,12 +4,12 @@ use seaworthy_yaml::{Node, Style};
 
 /// The lines of a decoded scalar.
 #[derive(Debug, Default)]
-pub(super) struct Lines {
+pub(super) struct ScalarLines {
     /// The start of each line in the string, and in the file if it occurs there verbatim.
     starts: Vec<(u32, Option<u32>)>,
 }
 
-impl Lines {
+impl ScalarLines {
     /// Maps a scalar whose decoded value is `text`.
     pub(super) fn of(scalar: Node<'_>, text: &str) -> Self {
         let raw = scalar.raw();

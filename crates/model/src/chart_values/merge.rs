@@ -4,40 +4,40 @@ use rustc_hash::FxHashMap;
 use seaworthy_base::span::{Location, SourceId, Span};
 use seaworthy_yaml::{Kind, Node, Scalar, Tree};
 
-use super::Origin;
-use super::lines::Lines;
+use super::NodeOrigin;
+use super::lines::ScalarLines;
 
 /// A value, and where it is written.
 #[derive(Debug)]
-pub(super) struct Value {
-    pub(super) origin: Origin,
-    pub(super) content: Content,
+pub(super) struct MergedValue {
+    pub(super) origin: NodeOrigin,
+    pub(super) content: MergedContent,
 }
 
 #[derive(Debug)]
-pub(super) enum Content {
+pub(super) enum MergedContent {
     /// The source text of a scalar that is not a string.
     Plain(String),
     /// The lines of a string, each with its file offset if it occurs there verbatim.
     Text(Vec<(String, Option<u32>)>),
-    List(Vec<Value>),
-    Map(Vec<Field>),
+    List(Vec<MergedValue>),
+    Map(Vec<MergedField>),
     /// An implicit mapping on the path to a single setting.
-    Path(Box<Field>),
+    Path(Box<MergedField>),
 }
 
 #[derive(Debug)]
-pub(super) struct Field {
+pub(super) struct MergedField {
     pub(super) key: String,
-    pub(super) origin: Origin,
-    pub(super) value: Value,
+    pub(super) origin: NodeOrigin,
+    pub(super) value: MergedValue,
 }
 
 /// Upper limit for the size of a set's values with aliases expanded, to bound the work on hostile input.
 #[derive(Debug)]
-pub(super) struct Budget(usize);
+pub(super) struct ValuesBudget(usize);
 
-impl Default for Budget {
+impl Default for ValuesBudget {
     fn default() -> Self {
         Self(32 << 20)
     }
@@ -49,17 +49,21 @@ const UNKNOWN: &str = "${unknown}";
 /// The maximum nesting depth of values.
 const MAX_DEPTH: usize = 64;
 
-impl Budget {
+impl ValuesBudget {
     fn pay(&mut self, price: usize) -> Option<()> {
         self.0 = self.0.checked_sub(price)?;
         Some(())
     }
 }
 
-impl Value {
+impl MergedValue {
     /// Reads values from nodes; `None` if they exceed the budget.
-    pub(super) fn of_node(source: SourceId, node: Node<'_>, budget: &mut Budget) -> Option<Self> {
-        let reader = Reader {
+    pub(super) fn from_node(
+        source: SourceId,
+        node: Node<'_>,
+        budget: &mut ValuesBudget,
+    ) -> Option<Self> {
+        let reader = ValuesReader {
             source,
             holder: None,
         };
@@ -67,10 +71,10 @@ impl Value {
     }
 
     /// Reads values that are embedded in a string. The result distinguishes unreadable text from empty text.
-    pub(super) fn of_text(
+    pub(super) fn from_text(
         source: SourceId,
         scalar: Node<'_>,
-        budget: &mut Budget,
+        budget: &mut ValuesBudget,
     ) -> Option<Option<Self>> {
         budget.pay(scalar.raw().len())?;
         let text = scalar.text();
@@ -81,9 +85,9 @@ impl Value {
         if document.error().is_some() {
             return None;
         }
-        let reader = Reader {
+        let reader = ValuesReader {
             source,
-            holder: Some((scalar, Lines::of(scalar, &text))),
+            holder: Some((scalar, ScalarLines::of(scalar, &text))),
         };
         let Some(root) = document.root().filter(|root| !root.is_null()) else {
             return Some(None);
@@ -94,40 +98,48 @@ impl Value {
     }
 
     /// Creates a single setting at a path, as `--set` does. `value` is `None` if it is unknown.
-    pub(super) fn of_setting(path: &str, value: Option<Content>, origin: Origin) -> Self {
+    pub(super) fn from_setting(
+        path: &str,
+        value: Option<MergedContent>,
+        origin: NodeOrigin,
+    ) -> Self {
         let (keys, is_of_list) = keys(path);
-        let unknown = || Content::Text(vec![(UNKNOWN.to_owned(), None)]);
+        let unknown = || MergedContent::Text(vec![(UNKNOWN.to_owned(), None)]);
         // Changes to single list items are not tracked.
         let content = value.filter(|_| !is_of_list).unwrap_or_else(unknown);
         let inmost = Self { origin, content };
         let above = keys.into_iter().rev().take(MAX_DEPTH);
         above.fold(inmost, |value, key| Self {
             origin,
-            content: Content::Path(Box::new(Field { key, origin, value })),
+            content: MergedContent::Path(Box::new(MergedField { key, origin, value })),
         })
     }
 
     /// Merges this value over `below`.
-    pub(super) fn over(self, below: Self, budget: &mut Budget) -> Option<Self> {
+    pub(super) fn over(self, below: Self, budget: &mut ValuesBudget) -> Option<Self> {
         let below_fields = match below.content {
-            Content::Map(fields) => fields,
-            Content::Path(field) => vec![*field],
+            MergedContent::Map(fields) => fields,
+            MergedContent::Path(field) => vec![*field],
             _ => return Some(self),
         };
         let (origin, fields) = match self.content {
-            Content::Map(own) => (self.origin, merged(own, below_fields, budget)?),
-            Content::Path(own) => (below.origin, set(*own, below_fields, budget)?),
+            MergedContent::Map(own) => (self.origin, merged(own, below_fields, budget)?),
+            MergedContent::Path(own) => (below.origin, set(*own, below_fields, budget)?),
             _ => return Some(self),
         };
         Some(Self {
             origin,
-            content: Content::Map(fields),
+            content: MergedContent::Map(fields),
         })
     }
 }
 
 /// Merges two mappings; `own` takes precedence.
-fn merged(mut own: Vec<Field>, below: Vec<Field>, budget: &mut Budget) -> Option<Vec<Field>> {
+fn merged(
+    mut own: Vec<MergedField>,
+    below: Vec<MergedField>,
+    budget: &mut ValuesBudget,
+) -> Option<Vec<MergedField>> {
     budget.pay(own.len() + below.len())?;
     let places = own.iter().enumerate();
     let places: FxHashMap<String, usize> = places
@@ -143,12 +155,16 @@ fn merged(mut own: Vec<Field>, below: Vec<Field>, budget: &mut Budget) -> Option
 }
 
 /// Sets one field in a mapping.
-fn set(mut own: Field, mut below: Vec<Field>, budget: &mut Budget) -> Option<Vec<Field>> {
+fn set(
+    mut own: MergedField,
+    mut below: Vec<MergedField>,
+    budget: &mut ValuesBudget,
+) -> Option<Vec<MergedField>> {
     budget.pay(below.len())?;
     match below.iter_mut().find(|field| field.key == own.key) {
         Some(field) => {
             std::mem::swap(field, &mut own);
-            let is_path = matches!(field.value.content, Content::Path(_));
+            let is_path = matches!(field.value.content, MergedContent::Path(_));
             let origin = if is_path { own.origin } else { field.origin };
             field.merge_over(own, budget)?;
             field.origin = origin;
@@ -158,12 +174,12 @@ fn set(mut own: Field, mut below: Vec<Field>, budget: &mut Budget) -> Option<Vec
     Some(below)
 }
 
-impl Field {
+impl MergedField {
     /// Merges this field's value over that of `below`.
-    fn merge_over(&mut self, below: Self, budget: &mut Budget) -> Option<()> {
-        let null = Value {
+    fn merge_over(&mut self, below: Self, budget: &mut ValuesBudget) -> Option<()> {
+        let null = MergedValue {
             origin: self.value.origin,
-            content: Content::Plain("null".to_owned()),
+            content: MergedContent::Plain("null".to_owned()),
         };
         let own = std::mem::replace(&mut self.value, null);
         self.value = own.over(below.value, budget)?;
@@ -172,23 +188,23 @@ impl Field {
 }
 
 /// The value of `--set`, as Helm types it (`typedVal` in `pkg/strvals`): `{a,b}` is a list.
-pub(super) fn typed(text: &str, origin: Origin) -> Content {
+pub(super) fn typed(text: &str, origin: NodeOrigin) -> MergedContent {
     let list = text
         .strip_prefix('{')
         .and_then(|rest| rest.strip_suffix('}'));
     if let Some(list) = list {
         let items = list.split(',').filter(|item| !item.is_empty());
-        let items = items.map(|item| Value {
+        let items = items.map(|item| MergedValue {
             origin,
             content: typed(item.trim_matches(['{', '}']), origin),
         });
-        return Content::List(items.collect());
+        return MergedContent::List(items.collect());
     }
     let is_number = text == "0" || !text.starts_with('0') && text.parse::<i64>().is_ok();
     match text {
-        "true" | "false" | "null" => Content::Plain(text.to_owned()),
-        _ if is_number => Content::Plain(text.to_owned()),
-        _ => Content::Text(vec![(text.to_owned(), None)]),
+        "true" | "false" | "null" => MergedContent::Plain(text.to_owned()),
+        _ if is_number => MergedContent::Plain(text.to_owned()),
+        _ => MergedContent::Text(vec![(text.to_owned(), None)]),
     }
 }
 
@@ -213,14 +229,19 @@ fn keys(path: &str) -> (Vec<String>, bool) {
 }
 
 /// Reads nodes of one text.
-struct Reader<'n> {
+struct ValuesReader<'n> {
     source: SourceId,
     /// The scalar that contains the text, if it is embedded.
-    holder: Option<(Node<'n>, Lines)>,
+    holder: Option<(Node<'n>, ScalarLines)>,
 }
 
-impl Reader<'_> {
-    fn value(&self, node: Node<'_>, depth: usize, budget: &mut Budget) -> Option<Value> {
+impl ValuesReader<'_> {
+    fn value(
+        &self,
+        node: Node<'_>,
+        depth: usize,
+        budget: &mut ValuesBudget,
+    ) -> Option<MergedValue> {
         budget.pay(1)?;
         if depth > MAX_DEPTH {
             return None;
@@ -229,41 +250,41 @@ impl Reader<'_> {
             Kind::Scalar => self.scalar(node, budget)?,
             Kind::Sequence => {
                 let items = node.items().map(|item| self.value(item, depth + 1, budget));
-                Content::List(items.collect::<Option<_>>()?)
+                MergedContent::List(items.collect::<Option<_>>()?)
             }
             Kind::Mapping => {
                 let entries = node.entries_and_nulls();
                 let fields = entries.map(|value| {
                     let key = value.key()?;
-                    Some(Field {
+                    Some(MergedField {
                         key: value.key_text()?.into_owned(),
-                        origin: Origin {
+                        origin: NodeOrigin {
                             node: self.origin(value).node,
                             ..self.origin(key)
                         },
                         value: self.value(value, depth + 1, budget)?,
                     })
                 });
-                Content::Map(fields.collect::<Option<_>>()?)
+                MergedContent::Map(fields.collect::<Option<_>>()?)
             }
         };
-        Some(Value {
+        Some(MergedValue {
             origin: self.origin(node),
             content,
         })
     }
 
-    fn scalar(&self, node: Node<'_>, budget: &mut Budget) -> Option<Content> {
+    fn scalar(&self, node: Node<'_>, budget: &mut ValuesBudget) -> Option<MergedContent> {
         let text = match node.scalar() {
-            Scalar::Null => return Some(Content::Plain("null".to_owned())),
+            Scalar::Null => return Some(MergedContent::Plain("null".to_owned())),
             Scalar::Str(text) => text,
-            _ => return Some(Content::Plain(node.raw().to_owned())),
+            _ => return Some(MergedContent::Plain(node.raw().to_owned())),
         };
         budget.pay(text.len())?;
-        let lines = Lines::of(node, &text);
+        let lines = ScalarLines::of(node, &text);
         let starts = lines.starts().map(|start| self.place(start?));
         let lines = text.split('\n').map(str::to_owned).zip(starts);
-        Some(Content::Text(lines.collect()))
+        Some(MergedContent::Text(lines.collect()))
     }
 
     /// Converts an offset in the text to one in the file.
@@ -274,7 +295,7 @@ impl Reader<'_> {
         lines.place(byte)
     }
 
-    fn origin(&self, node: Node<'_>) -> Origin {
+    fn origin(&self, node: Node<'_>) -> NodeOrigin {
         let own = node.span().first_line(node.source_text());
         let (span, node) = match &self.holder {
             None => (own, node.id()),
@@ -285,7 +306,7 @@ impl Reader<'_> {
                 (part.unwrap_or_else(whole), scalar.id())
             }
         };
-        Origin {
+        NodeOrigin {
             location: Location {
                 source: self.source,
                 span,

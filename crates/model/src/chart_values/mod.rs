@@ -12,7 +12,7 @@ use seaworthy_base::span::{Location, Span};
 use seaworthy_yaml::{Node, Tree};
 
 use super::{Object, ObjectSet};
-use merge::Budget;
+use merge::ValuesBudget;
 
 pub use layers::ValuesFiles;
 
@@ -22,22 +22,22 @@ pub struct ChartValues {
     text: String,
     tree: Tree,
     /// Sorted by start offset, which is unique.
-    parts: Vec<Part>,
+    parts: Vec<GeneratedPart>,
     is_whole: bool,
 }
 
 /// A part of the generated text and its origin.
 #[derive(Clone, Copy, Debug)]
-struct Part {
+struct GeneratedPart {
     span: Span,
-    origin: Origin,
+    origin: NodeOrigin,
     /// Whether the origin has exactly the same bytes.
     is_same: bool,
 }
 
 /// A range of a file, and the node that contains it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Origin {
+pub struct NodeOrigin {
     /// The bytes, on one line.
     pub location: Location,
     /// The node, by its [`Node::id`] in the tree of the file.
@@ -48,8 +48,8 @@ impl ChartValues {
     /// Merges the values of every release that has more than inline values. Each result has the object's index.
     #[must_use]
     pub fn all(set: &ObjectSet<'_>, files: &ValuesFiles) -> Vec<(usize, Self)> {
-        let mut budget = Budget::default();
-        let index = layers::Index::new(set, files);
+        let mut budget = ValuesBudget::default();
+        let index = layers::ValuesSources::new(set, files);
         let objects = set.indexed();
         let found = objects.filter_map(|(at, object)| {
             let layers = index.layers(object)?;
@@ -75,13 +75,13 @@ impl ChartValues {
     }
 
     /// Returns the origin of a range of the generated text.
-    fn origin(&self, span: Span) -> Origin {
+    fn origin(&self, span: Span) -> NodeOrigin {
         let after = self
             .parts
             .partition_point(|part| part.span.start <= span.start);
         let mut before = self.parts[..after].iter().rev();
         let Some(part) = before.find(|part| part.span.contains(span)) else {
-            return Origin::default();
+            return NodeOrigin::default();
         };
         let mut origin = part.origin;
         if part.is_same {
@@ -95,13 +95,13 @@ impl ChartValues {
 impl<'t> Object<'t> {
     /// Returns the origin of a range in a node of the object or of its merged values.
     #[must_use]
-    pub fn origin(&self, node: Node<'t>, span: Span) -> Origin {
+    pub fn origin(&self, node: Node<'t>, span: Span) -> NodeOrigin {
         match self.values.filter(|values| values.contains(node)) {
-            Some(values) => Origin {
+            Some(values) => NodeOrigin {
                 node: values.origin(node.span()).node,
                 ..values.origin(span)
             },
-            None => Origin {
+            None => NodeOrigin {
                 location: Location {
                     source: self.source,
                     span,
@@ -117,7 +117,7 @@ mod tests {
     use std::cell::OnceCell;
 
     use super::*;
-    use crate::{Release, objects};
+    use crate::{ChartRelease, objects};
     use seaworthy_base::span::SourceId;
 
     /// Returns the value at a pointer for the first release, and the source text of its origin.
@@ -135,7 +135,7 @@ mod tests {
             set.objects[*index].values = Some(values);
         }
         let release = &set.objects[0];
-        let node = Release::of(release)?.value(pointer)?;
+        let node = ChartRelease::of(release)?.value(pointer)?;
         let part = release.origin(node, node.span()).location.span;
         Some((node.text().into_owned(), text[part.range()].to_owned()))
     }

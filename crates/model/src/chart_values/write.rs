@@ -3,12 +3,12 @@
 use seaworthy_base::span::Span;
 use seaworthy_yaml::Tree;
 
-use super::merge::{Content, Field, Value};
-use super::{ChartValues, Origin, Part};
+use super::merge::{MergedContent, MergedField, MergedValue};
+use super::{ChartValues, GeneratedPart, NodeOrigin};
 
 impl ChartValues {
     /// Serializes the values and parses them as one document.
-    pub(super) fn of(values: Option<&Value>, is_whole: bool) -> Self {
+    pub(super) fn of(values: Option<&MergedValue>, is_whole: bool) -> Self {
         let mut written = Self {
             is_whole,
             ..Self::default()
@@ -20,11 +20,11 @@ impl ChartValues {
         Self { tree, ..written }
     }
 
-    fn value(&mut self, value: &Value) {
+    fn value(&mut self, value: &MergedValue) {
         let begun = self.begin(value.origin);
         match &value.content {
-            Content::Plain(text) => self.text += text,
-            Content::Text(lines) => {
+            MergedContent::Plain(text) => self.text += text,
+            MergedContent::Text(lines) => {
                 self.text.push('"');
                 for (at, (line, start)) in lines.iter().enumerate() {
                     if at > 0 {
@@ -34,7 +34,7 @@ impl ChartValues {
                 }
                 self.text.push('"');
             }
-            Content::List(items) => {
+            MergedContent::List(items) => {
                 self.text.push('[');
                 for item in items {
                     self.value(item);
@@ -42,13 +42,13 @@ impl ChartValues {
                 }
                 self.text.push(']');
             }
-            Content::Map(fields) => self.fields(fields),
-            Content::Path(field) => self.fields(std::slice::from_ref(field)),
+            MergedContent::Map(fields) => self.fields(fields),
+            MergedContent::Path(field) => self.fields(std::slice::from_ref(field)),
         }
         self.end(begun);
     }
 
-    fn fields(&mut self, fields: &[Field]) {
+    fn fields(&mut self, fields: &[MergedField]) {
         self.text.push('{');
         for field in fields {
             let key = self.begin(field.origin);
@@ -62,7 +62,7 @@ impl ChartValues {
     }
 
     /// Writes one line of a string. Without escapes, each byte maps to the file.
-    fn line(&mut self, line: &str, start: Option<u32>, mut origin: Origin) {
+    fn line(&mut self, line: &str, start: Option<u32>, mut origin: NodeOrigin) {
         let escaped = quoted(line);
         let inner = &escaped[1..escaped.len() - 1];
         let begin = self.text.len();
@@ -70,7 +70,7 @@ impl ChartValues {
         if let (Some(start), true) = (start, inner == line && !line.is_empty()) {
             let start = start as usize;
             origin.location.span = Span::new(start, start + line.len());
-            self.parts.push(Part {
+            self.parts.push(GeneratedPart {
                 span: Span::new(begin, self.text.len()),
                 origin,
                 is_same: true,
@@ -79,9 +79,9 @@ impl ChartValues {
     }
 
     /// Starts a part and returns its index.
-    fn begin(&mut self, origin: Origin) -> usize {
+    fn begin(&mut self, origin: NodeOrigin) -> usize {
         let start = self.text.len();
-        self.parts.push(Part {
+        self.parts.push(GeneratedPart {
             span: Span::new(start, start),
             origin,
             is_same: false,

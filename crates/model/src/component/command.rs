@@ -7,11 +7,11 @@ use seaworthy_base::value::path::base_name;
 use seaworthy_base::value::{ImageReference, placeholder};
 use seaworthy_yaml::Node;
 
-use super::{Component, Form, Program, Setting, name};
+use super::{Completeness, Component, Program, Setting, name};
 use crate::Container;
 
 /// One word of a command.
-struct Word<'t> {
+struct CommandWord<'t> {
     text: Cow<'t, str>,
     /// The item of the list that holds it.
     node: Node<'t>,
@@ -25,7 +25,8 @@ pub(super) fn of(container: Container<'_>) -> Option<Component<'_>> {
         return None;
     }
     let words = words_of(container.node);
-    let (program, first) = started(&words).or_else(|| Some((of_image(container.node)?, 0)))?;
+    let (program, first) =
+        started(&words).or_else(|| Some((entrypoint_program(container.node)?, 0)))?;
     let words = words.get(first..).unwrap_or_default();
     let (mut settings, is_open) = flags(program, words);
     if program == Program::Etcd {
@@ -33,7 +34,7 @@ pub(super) fn of(container: Container<'_>) -> Option<Component<'_>> {
     }
     Some(Component {
         program,
-        form: Form::CommandLine,
+        form: Completeness::CommandLine,
         source: SourceId::default(),
         object: None,
         container: Some(container.name()),
@@ -58,7 +59,9 @@ fn may_start(container: Node<'_>) -> bool {
                 || memchr::memmem::find(text, b"etcd").is_some()
         });
     }
-    Program::named(first).is_some() || WRAPPERS.contains(&first) || of_image(container).is_some()
+    Program::named(first).is_some()
+        || WRAPPERS.contains(&first)
+        || entrypoint_program(container).is_some()
 }
 
 const SHELLS: &[&str] = &["sh", "bash", "ash", "dash", "busybox"];
@@ -78,12 +81,12 @@ const WRAPPERS: &[&str] = &[
 /// Shell tokens that precede a command.
 const SEPARATORS: &[&str] = &["&&", "||", ";", "|", "&", "then", "do", "else"];
 
-fn words_of(container: Node<'_>) -> Vec<Word<'_>> {
+fn words_of(container: Node<'_>) -> Vec<CommandWord<'_>> {
     let lists = ["command", "args"].into_iter();
     let items = lists
         .filter_map(|list| container.get(list))
         .flat_map(Node::items);
-    let mut words: Vec<Word<'_>> = Vec::new();
+    let mut words: Vec<CommandWord<'_>> = Vec::new();
     let mut is_script = false;
     for item in items {
         let text = item.text();
@@ -91,7 +94,7 @@ fn words_of(container: Node<'_>) -> Vec<Word<'_>> {
             words.extend(script_words(item, &text));
         } else {
             is_script |= words.is_empty() && SHELLS.contains(&base_name(&text));
-            words.push(Word {
+            words.push(CommandWord {
                 text,
                 node: item,
                 span: None,
@@ -102,7 +105,7 @@ fn words_of(container: Node<'_>) -> Vec<Word<'_>> {
 }
 
 /// Splits a shell script into unquoted words.
-fn script_words<'t>(item: Node<'t>, text: &str) -> Vec<Word<'t>> {
+fn script_words<'t>(item: Node<'t>, text: &str) -> Vec<CommandWord<'t>> {
     let mut words = Vec::new();
     let mut cursor = 0;
     for piece in text.split_inclusive(char::is_whitespace) {
@@ -114,13 +117,13 @@ fn script_words<'t>(item: Node<'t>, text: &str) -> Vec<Word<'t>> {
             Some(bare) => (bare, true),
             None => (bare, piece.ends_with('\n')),
         };
-        words.push(Word {
+        words.push(CommandWord {
             text: Cow::Owned(bare.replace(['"', '\''], "")),
             node: item,
             span: next_written(item, bare, &mut cursor),
         });
         if ends {
-            words.push(Word {
+            words.push(CommandWord {
                 text: Cow::Borrowed(";"),
                 node: item,
                 span: None,
@@ -144,7 +147,7 @@ fn next_written(item: Node<'_>, word: &str, cursor: &mut usize) -> Option<Span> 
 }
 
 /// The program that the words start, and where its arguments begin.
-fn started(words: &[Word<'_>]) -> Option<(Program, usize)> {
+fn started(words: &[CommandWord<'_>]) -> Option<(Program, usize)> {
     words.iter().enumerate().find_map(|(at, word)| {
         if word.text.contains('=') || !may_begin(words, at) {
             return None;
@@ -158,7 +161,7 @@ fn started(words: &[Word<'_>]) -> Option<(Program, usize)> {
 }
 
 /// Returns whether the word at this index can be a program name.
-fn may_begin(words: &[Word<'_>], at: usize) -> bool {
+fn may_begin(words: &[CommandWord<'_>], at: usize) -> bool {
     let (Some(first), Some(before)) = (
         words.first(),
         at.checked_sub(1).and_then(|at| words.get(at)),
@@ -166,7 +169,7 @@ fn may_begin(words: &[Word<'_>], at: usize) -> bool {
         return true;
     };
     let first = base_name(&first.text);
-    let is_option = |word: &Word<'_>| word.text.starts_with('-');
+    let is_option = |word: &CommandWord<'_>| word.text.starts_with('-');
     SEPARATORS.contains(&&*before.text)
         || WRAPPERS.contains(&base_name(&before.text))
         || (WRAPPERS.contains(&first) && is_option(before))
@@ -185,7 +188,7 @@ fn short_name(name: &str) -> Option<Program> {
 }
 
 /// Returns the component that is the image's entrypoint.
-fn of_image(container: Node<'_>) -> Option<Program> {
+fn entrypoint_program(container: Node<'_>) -> Option<Program> {
     if container.get("command").is_some() {
         return None;
     }
@@ -196,7 +199,7 @@ fn of_image(container: Node<'_>) -> Option<Program> {
 }
 
 /// Returns the flags up to the end of the command, and whether a placeholder might add more.
-fn flags<'t>(program: Program, words: &[Word<'t>]) -> (Vec<Setting<'t>>, bool) {
+fn flags<'t>(program: Program, words: &[CommandWord<'t>]) -> (Vec<Setting<'t>>, bool) {
     let mut settings = Vec::new();
     let mut is_open = false;
     let end = words
@@ -206,7 +209,7 @@ fn flags<'t>(program: Program, words: &[Word<'t>]) -> (Vec<Setting<'t>>, bool) {
     let mut rest = words[..end].iter().peekable();
     while let Some(word) = rest.next() {
         let Some(flag) = flag_of(program, &word.text) else {
-            is_open |= word.text.starts_with('$') || placeholder::is_unknown(&word.text);
+            is_open |= word.text.starts_with('$') || placeholder::is_placeholder(&word.text);
             continue;
         };
         let (written, value, word) = match flag.split_once('=') {
@@ -217,7 +220,7 @@ fn flags<'t>(program: Program, words: &[Word<'t>]) -> (Vec<Setting<'t>>, bool) {
             },
         };
         settings.push(Setting {
-            name: Cow::Owned(name::of_flag(written)),
+            name: Cow::Owned(name::normalize_flag(written)),
             written: Cow::Owned(format!("--{written}")),
             value: Cow::Owned(value.trim_matches(['"', '\'']).to_owned()),
             node: word.node,
@@ -257,7 +260,7 @@ fn variables(container: Node<'_>) -> Vec<Setting<'_>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Role;
+    use crate::ContainerKind;
     use seaworthy_yaml::Tree;
 
     /// Name, value, and how it is written.
@@ -270,7 +273,7 @@ mod tests {
         let component = of(Container {
             node,
             image: node.get("image"),
-            role: Role::Regular,
+            kind: ContainerKind::Regular,
         })?;
         let settings = component.settings.iter().map(|setting| {
             let span = setting.span.unwrap_or_else(|| setting.node.span());

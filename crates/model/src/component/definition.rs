@@ -3,14 +3,14 @@
 use seaworthy_base::span::SourceId;
 use seaworthy_yaml::Node;
 
-use super::{Component, Form, Program, embedded, setting};
+use super::{Completeness, Component, Program, embedded, setting};
 use crate::Program::{ApiServer, ControllerManager, Etcd, KubeProxy, Kubelet, Scheduler};
-use crate::{Object, every};
-use Style::{Arguments, Fields};
+use crate::{Object, select_all};
+use SettingsFormat::{Arguments, Fields};
 
 /// The format of settings.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Style {
+enum SettingsFormat {
     /// Extra arguments: a mapping, or a list.
     Arguments,
     /// Fields.
@@ -18,7 +18,7 @@ enum Style {
 }
 
 /// JSON pointers to the settings of components. `*` matches every list item.
-type Places = &'static [(&'static str, Program, Style)];
+type Places = &'static [(&'static str, Program, SettingsFormat)];
 
 /// kubeadm's `ClusterConfiguration` (kubeadm.k8s.io; `extraArgs` is a mapping up to v1beta3 and a list since).
 const KUBEADM: Places = &[
@@ -237,7 +237,11 @@ const KUBEADM_PARTS: &[(&str, Places)] = &[
 ];
 
 /// Adds the components that an object configures.
-pub(super) fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Component<'t>>) {
+pub(super) fn add_object_components<'t>(
+    index: usize,
+    object: &Object<'t>,
+    found: &mut Vec<Component<'t>>,
+) {
     let at = (object.source, Some(index));
     if object.api_version == "v1alpha1" {
         let row = TALOS_DOCUMENTS
@@ -256,15 +260,15 @@ pub(super) fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<C
         found.push(component(
             at,
             program,
-            Form::File,
-            Style::Fields,
+            Completeness::File,
+            SettingsFormat::Fields,
             object.root,
         ));
         return;
     }
     for (group, kind, pointer, places) in OBJECTS {
         if object.is(group, kind) {
-            for root in every(object.root, pointer) {
+            for root in select_all(object.root, pointer) {
                 add(at, root, places, found);
             }
         }
@@ -284,7 +288,11 @@ pub(super) fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<C
 }
 
 /// Adds the components of a Talos, k3s, RKE2 or RKE1 configuration.
-pub(super) fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Component<'t>>) {
+pub(super) fn add_document_components<'t>(
+    source: SourceId,
+    root: Node<'t>,
+    found: &mut Vec<Component<'t>>,
+) {
     let at = (source, None);
     if root.get("machine").is_some() || root.get("cluster").is_some() {
         add(at, root, TALOS, found);
@@ -321,16 +329,18 @@ fn add<'t>(
     found: &mut Vec<Component<'t>>,
 ) {
     for (pointer, program, style) in places {
-        let nodes = every(root, pointer).into_iter();
-        found.extend(nodes.map(|node| component(at, *program, Form::Addition, *style, node)));
+        let nodes = select_all(root, pointer).into_iter();
+        found.extend(
+            nodes.map(|node| component(at, *program, Completeness::Addition, *style, node)),
+        );
     }
 }
 
 fn component<'t>(
     (source, object): (SourceId, Option<usize>),
     program: Program,
-    form: Form,
-    style: Style,
+    form: Completeness,
+    style: SettingsFormat,
     node: Node<'t>,
 ) -> Component<'t> {
     Component {
@@ -341,8 +351,8 @@ fn component<'t>(
         container: None,
         place: node,
         settings: match style {
-            Style::Arguments => setting::of_arguments(node),
-            Style::Fields => setting::of_fields(node),
+            SettingsFormat::Arguments => setting::argument_settings(node),
+            SettingsFormat::Fields => setting::field_settings(node),
         },
         is_open: false,
     }

@@ -6,7 +6,7 @@ use seaworthy_base::span::{SourceId, Span};
 use seaworthy_base::value::contains;
 use seaworthy_yaml::{Kind, Node, Tree};
 
-use super::{Component, Form, Program, Setting, setting};
+use super::{Completeness, Component, Program, Setting, setting};
 
 /// Returns the component for the kind of a configuration file.
 pub(super) fn program_of(kind: &str) -> Option<Program> {
@@ -27,7 +27,7 @@ pub(super) fn component<'t>(
     let (program, settings) = read(value)?;
     Some(Component {
         program,
-        form: Form::File,
+        form: Completeness::File,
         source,
         object,
         container: None,
@@ -49,12 +49,12 @@ fn read<'t>(value: Node<'t>) -> Option<(Program, Vec<Setting<'t>>)> {
     let (program, root) = roots
         .filter_map(|root| Some((program_of(&root.get("kind")?.text())?, root)))
         .next()?;
-    let settings = setting::of_fields(root);
+    let settings = setting::field_settings(root);
     let settings = settings.into_iter().take(MAX_COUNT).map(|inner| Setting {
         value: Cow::Owned(value_of(&inner)),
         name: Cow::Owned(inner.name.into_owned()),
         written: Cow::Owned(inner.written.into_owned()),
-        span: written(value, &text, inner.node.span()),
+        span: source_span(value, &text, inner.node.span()),
         node: value,
     });
     Some((program, settings.collect()))
@@ -76,7 +76,7 @@ fn value_of(setting: &Setting<'_>) -> String {
 
 /// Maps a range of a decoded scalar to the file by finding the same occurrence of its text; `None` if the source differs.
 #[must_use]
-pub fn written(value: Node<'_>, text: &str, part: Span) -> Option<Span> {
+pub fn source_span(value: Node<'_>, text: &str, part: Span) -> Option<Span> {
     let words = text.get(part.range()).filter(|words| !words.is_empty())?;
     let before = text.get(..part.start as usize)?.matches(words).count();
     let (at, _) = value.raw().match_indices(words).nth(before)?;

@@ -7,6 +7,7 @@ mod command;
 mod definition;
 mod embedded;
 mod name;
+mod program;
 mod setting;
 mod view;
 
@@ -15,16 +16,17 @@ use std::borrow::Cow;
 use seaworthy_base::span::SourceId;
 use seaworthy_yaml::Node;
 
-use super::{ObjectSet, Program};
+use super::ObjectSet;
 
 pub use definition::is_node_configuration;
-pub use embedded::written;
+pub use embedded::source_span;
+pub use program::Program;
 pub use setting::{Pair, Setting};
 pub use view::ComponentViews;
 
 /// How completely a component's settings are known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
+pub enum Completeness {
     /// All flags. An absent flag has its default.
     CommandLine,
     /// Flags in addition to those of an installer. An absent flag is unknown.
@@ -39,7 +41,7 @@ pub struct Component<'t> {
     /// The component.
     pub program: Program,
     /// How completely the settings are known.
-    pub form: Form,
+    pub form: Completeness,
     /// The text it is written in.
     pub source: SourceId,
     /// The index of its object; `None` if the document is not a Kubernetes object.
@@ -95,7 +97,7 @@ impl<'t> Component<'t> {
     /// Returns whether all of these flags are certainly unset.
     #[must_use]
     pub fn lacks(&self, names: &[&str]) -> bool {
-        self.form == Form::CommandLine
+        self.form == Completeness::CommandLine
             && !self.is_open
             && names.iter().all(|name| self.setting(name).is_none())
     }
@@ -103,12 +105,12 @@ impl<'t> Component<'t> {
     /// Whether it is a command line with so few flags that it must be an excerpt. Real ones have a dozen or more.
     #[must_use]
     pub fn is_excerpt(&self) -> bool {
-        self.form == Form::CommandLine && self.settings.len() < 6
+        self.form == Completeness::CommandLine && self.settings.len() < 6
     }
 }
 
 /// Every component of a set, in the order of its objects and then of its other documents.
-pub(super) fn of_set<'t>(set: &ObjectSet<'t>) -> Vec<Component<'t>> {
+pub(super) fn components_of<'t>(set: &ObjectSet<'t>) -> Vec<Component<'t>> {
     let mut found = Vec::new();
     for (index, object) in set.indexed() {
         if let Some(workload) = set.workload(index) {
@@ -125,11 +127,11 @@ pub(super) fn of_set<'t>(set: &ObjectSet<'t>) -> Vec<Component<'t>> {
             let at = (object.source, Some(index));
             found.extend(data.filter_map(|value| embedded::component(at, value)));
         } else {
-            definition::of_object(index, object, &mut found);
+            definition::add_object_components(index, object, &mut found);
         }
     }
     for (source, root) in set.plain_documents() {
-        definition::of_document(source, root, &mut found);
+        definition::add_document_components(source, root, &mut found);
     }
     found
 }

@@ -51,13 +51,13 @@ pub(super) fn is_whole(path: &str) -> bool {
 }
 
 /// The flag of a field: by the table, else its path with dashes.
-pub(super) fn of_field(path: &str) -> String {
+pub(super) fn flag_for_field(path: &str) -> String {
     let known = FIELDS.iter().find(|(field, _)| *field == path);
     known.map_or_else(|| with_dashes(path), |(_, flag)| (*flag).to_owned())
 }
 
 /// Components treat `_` in a flag as `-` (k8s.io/component-base/cli/flag, `WordSepNormalizeFunc`).
-pub(super) fn of_flag(name: &str) -> String {
+pub(super) fn normalize_flag(name: &str) -> String {
     name.replace('_', "-")
 }
 
@@ -101,7 +101,7 @@ mod tests {
             ("makeIPTablesUtilChains", "make-iptables-util-chains"),
             ("leaderElection.leaderElect", "leader-election-leader-elect"),
         ] {
-            assert_eq!(of_field(field), flag, "{field}");
+            assert_eq!(flag_for_field(field), flag, "{field}");
         }
     }
 }

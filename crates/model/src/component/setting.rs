@@ -35,8 +35,8 @@ pub struct Pair<'t> {
 impl<'t> Setting<'t> {
     /// Returns whether the value is a placeholder.
     #[must_use]
-    pub fn is_unknown(&self) -> bool {
-        placeholder::is_unknown(&self.value) || self.value.starts_with('$')
+    pub fn is_placeholder(&self) -> bool {
+        placeholder::is_placeholder(&self.value) || self.value.starts_with('$')
     }
 
     /// Returns whether the value parses as this boolean (Go's `strconv.ParseBool`).
@@ -79,7 +79,7 @@ impl<'t> Setting<'t> {
 }
 
 /// Reads extra arguments: a mapping by name, a list of `{name, value}`, or a list of `name=value`.
-pub(super) fn of_arguments(node: Node<'_>) -> Vec<Setting<'_>> {
+pub(super) fn argument_settings(node: Node<'_>) -> Vec<Setting<'_>> {
     if node.kind() == Kind::Mapping {
         return node
             .entries()
@@ -88,19 +88,19 @@ pub(super) fn of_arguments(node: Node<'_>) -> Vec<Setting<'_>> {
     }
     let items = node.items().filter_map(|item| match item.get("name") {
         Some(name) => named(name.text(), item.get("value")?),
-        None if item.kind() == Kind::Scalar => Some(of_word(item)),
+        None if item.kind() == Kind::Scalar => Some(word_setting(item)),
         None => None,
     });
     items.collect()
 }
 
 /// `name=value`, with dashes or without.
-fn of_word(item: Node<'_>) -> Setting<'_> {
+fn word_setting(item: Node<'_>) -> Setting<'_> {
     let text = item.text();
     let bare = text.trim_start_matches('-');
     let (name, value) = bare.split_once('=').unwrap_or((bare, "true"));
     Setting {
-        name: Cow::Owned(name::of_flag(name)),
+        name: Cow::Owned(name::normalize_flag(name)),
         written: Cow::Owned(name.to_owned()),
         value: Cow::Owned(value.to_owned()),
         node: item,
@@ -110,7 +110,7 @@ fn of_word(item: Node<'_>) -> Setting<'_> {
 
 fn named<'t>(written: Cow<'t, str>, value: Node<'t>) -> Option<Setting<'t>> {
     Some(Setting {
-        name: Cow::Owned(name::of_flag(written.trim_start_matches('-'))),
+        name: Cow::Owned(name::normalize_flag(written.trim_start_matches('-'))),
         written,
         value: text_of(value),
         node: value,
@@ -119,7 +119,7 @@ fn named<'t>(written: Cow<'t, str>, value: Node<'t>) -> Option<Setting<'t>> {
 }
 
 /// Reads the fields of a configuration file, or of a definition that names flags as a file does.
-pub(super) fn of_fields(node: Node<'_>) -> Vec<Setting<'_>> {
+pub(super) fn field_settings(node: Node<'_>) -> Vec<Setting<'_>> {
     let mut found = Vec::new();
     add_fields(node, "", &mut found);
     found
@@ -143,7 +143,7 @@ fn add_fields<'t>(node: Node<'t>, path: &str, found: &mut Vec<Setting<'t>>) {
             add_fields(entry, &path, found);
         } else {
             found.push(Setting {
-                name: Cow::Owned(name::of_field(&path)),
+                name: Cow::Owned(name::flag_for_field(&path)),
                 value: text_of(entry),
                 written: Cow::Owned(path),
                 node: entry,

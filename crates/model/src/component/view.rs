@@ -5,20 +5,20 @@ use seaworthy_base::span::SourceId;
 use seaworthy_yaml::{Node, Syntax, Tree};
 use serde_json::{Map, Value, json};
 
-use super::{Component, Form, Program};
+use super::{Completeness, Component, Program};
 use crate::ObjectSet;
 
 /// The views of a set's components: `{program: etcd, complete: true, settings: {auto-tls: false}}`.
 ///
 /// Booleans and integers are typed. Unknown settings become a placeholder, so that rules do not report them as missing.
 #[derive(Debug, Default)]
-pub struct ComponentViews(FxHashMap<Key, View>);
+pub struct ComponentViews(FxHashMap<ViewKey, ComponentView>);
 
 /// The source, node and type of a component.
-type Key = (SourceId, u32, Program);
+type ViewKey = (SourceId, u32, Program);
 
 #[derive(Debug)]
-struct View {
+struct ComponentView {
     tree: Tree,
 }
 
@@ -32,7 +32,7 @@ impl ComponentViews {
         let components = set.components().iter();
         Self(
             components
-                .map(|component| (key(component), View::of(component)))
+                .map(|component| (key(component), ComponentView::of(component)))
                 .collect(),
         )
     }
@@ -45,15 +45,15 @@ impl ComponentViews {
     }
 }
 
-fn key(component: &Component<'_>) -> Key {
+fn key(component: &Component<'_>) -> ViewKey {
     (component.source, component.place.id(), component.program)
 }
 
-impl View {
+impl ComponentView {
     fn of(component: &Component<'_>) -> Self {
-        let is_complete = component.form == Form::CommandLine && !component.is_open;
+        let is_complete = component.form == Completeness::CommandLine && !component.is_open;
         let settings = component.settings.iter().map(|setting| {
-            let value = if setting.is_unknown() {
+            let value = if setting.is_placeholder() {
                 UNKNOWN.into()
             } else {
                 value(&setting.value)

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use seaworthy_yaml::Node;
 
 use super::index::HashIndex;
-use super::{Edge, End, Graph, shares, text};
+use super::{Edge, End, Graph, may_share_namespace, text};
 use crate::{Object, ObjectSet, Workload};
 
 /// An object that decides how many pods a workload has, or how large they are.
@@ -108,7 +108,7 @@ impl<'s, 't> Graph<'s, 't> {
                 object.kind == target.kind
                     && object.name == name
                     && group(object.intended_group()) == target.group
-                    && shares(object.namespace.as_deref(), namespace)
+                    && may_share_namespace(object.namespace.as_deref(), namespace)
             })
             .collect();
         let workloads = found.into_iter().filter_map(move |at| self.workload(at));
@@ -132,7 +132,7 @@ impl<'s, 't> Graph<'s, 't> {
             autoscaler.target.kind == kind
                 && autoscaler.target.group == group
                 && autoscaler.target.name.text() == name
-                && shares(autoscaler.object.namespace.as_deref(), namespace)
+                && may_share_namespace(autoscaler.object.namespace.as_deref(), namespace)
         });
         let mut found: Vec<_> = found.collect();
         found.sort_unstable_by_key(|autoscaler| autoscaler.index);

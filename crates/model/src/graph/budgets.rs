@@ -4,7 +4,7 @@ use seaworthy_base::budget::MAX_COMPARED;
 
 use super::index::HashIndex;
 use super::pods::{label, labels};
-use super::{Edge, Graph, shares};
+use super::{Edge, Graph, may_share_namespace};
 use crate::{Object, ObjectSet, Selector, Workload};
 
 /// An index between budgets and workloads.
@@ -89,7 +89,8 @@ impl Budgets {
             let mut found = candidates(workload, &by_label, &open);
             found.retain(|&at| {
                 let own = workload.object.namespace.as_deref();
-                shares(namespace(at), own) && selectors[at].1.matches(|key| label(workload, key))
+                may_share_namespace(namespace(at), own)
+                    && selectors[at].1.matches(|key| label(workload, key))
             });
             let found = found.into_iter().take(MAX_COUNT);
             by_workload.extend(found.map(|at| (workload.index as u32, selectors[at].0 as u32)));

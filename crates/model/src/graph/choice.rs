@@ -8,7 +8,7 @@ use super::index::HashIndex;
 use super::pods::{
     label, stem, {self},
 };
-use super::{Graph, products, shares};
+use super::{Graph, may_share_namespace, products};
 use crate::{Object, Selector, Workload};
 
 /// A workload that a selector would match if one label had another value.
@@ -38,7 +38,7 @@ impl<'s, 't> Graph<'s, 't> {
         };
         let workloads = candidates.filter_map(move |index| self.workload(index));
         workloads.filter(move |workload| {
-            shares(workload.object.namespace.as_deref(), namespace)
+            may_share_namespace(workload.object.namespace.as_deref(), namespace)
                 && selector.matches(|key| label(*workload, key))
         })
     }
@@ -82,7 +82,7 @@ impl<'s, 't> Graph<'s, 't> {
             let (key, wanted) = selector.only_failing(own)?;
             let labels = workload.pod.labels()?;
             let node = labels.get(key)?;
-            let is_there = shares(workload.object.namespace.as_deref(), namespace);
+            let is_there = may_share_namespace(workload.object.namespace.as_deref(), namespace);
             let found = NearMiss {
                 workload,
                 label: node,

@@ -159,8 +159,8 @@ impl<'t> Uses<'t> {
         let mut all = Vec::new();
         for (index, object) in graph.set.indexed() {
             match graph.workload(index) {
-                Some(workload) => of_workload(graph, workload, &mut all),
-                None => all.extend(of_operator(graph, index, object)),
+                Some(workload) => add_workload_claims(graph, workload, &mut all),
+                None => all.extend(operator_claim(graph, index, object)),
             }
         }
         let claims = all.iter().enumerate().filter_map(|(at, one)| {
@@ -174,7 +174,7 @@ impl<'t> Uses<'t> {
     }
 }
 
-fn of_workload<'s, 't>(
+fn add_workload_claims<'s, 't>(
     graph: Graph<'s, 't>,
     workload: Workload<'s, 't>,
     out: &mut Vec<ClaimUse<'t>>,
@@ -192,7 +192,7 @@ fn of_workload<'s, 't>(
     }));
 }
 
-fn of_operator<'t>(
+fn operator_claim<'t>(
     graph: Graph<'_, 't>,
     index: usize,
     object: &Object<'t>,

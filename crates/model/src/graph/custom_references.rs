@@ -64,7 +64,7 @@ fn resolve<'t>(object: &Object<'t>, field: ReferenceField<'t>) -> Option<CustomR
         group,
         kind,
         namespace: namespace
-            .filter(|it| scope == Scope::Namespaced && !placeholder::is_unknown(it)),
+            .filter(|it| scope == Scope::Namespaced && !placeholder::is_placeholder(it)),
     })
 }
 
@@ -72,5 +72,5 @@ fn resolve<'t>(object: &Object<'t>, field: ReferenceField<'t>) -> Option<CustomR
 /// Istio's `mesh`.
 fn is_object_name(kind: &str, name: &str) -> bool {
     let is_host = matches!(kind, "Service" | "Gateway") && (name.contains('.') || name == "mesh");
-    !is_host && !name.contains(['/', '@', ':', '*']) && !placeholder::is_unknown(name)
+    !is_host && !name.contains(['/', '@', ':', '*']) && !placeholder::is_placeholder(name)
 }

@@ -6,7 +6,7 @@ use rustc_hash::FxHashMap;
 
 /// An edge between two nodes that are numbered from 0.
 #[derive(Clone, Copy, Debug)]
-pub struct Link {
+pub struct GraphEdge {
     /// The start node.
     pub from: usize,
     /// The end node.
@@ -17,7 +17,7 @@ pub struct Link {
 
 /// Returns one cycle per strongly connected component, as link indexes: the shortest cycle that starts with the cheapest link.
 #[must_use]
-pub fn cycles(nodes: usize, links: &[Link]) -> Vec<Vec<usize>> {
+pub fn cycles(nodes: usize, links: &[GraphEdge]) -> Vec<Vec<usize>> {
     if links.is_empty() {
         return Vec::new();
     }
@@ -34,7 +34,7 @@ pub fn cycles(nodes: usize, links: &[Link]) -> Vec<Vec<usize>> {
     }
     let mut first: Vec<_> = cheapest.into_values().collect();
     first.sort_unstable();
-    let in_part = |link: &Link| parts[link.from] == parts[link.to];
+    let in_part = |link: &GraphEdge| parts[link.from] == parts[link.to];
     let close = |first| cycle(links, &ways, first, in_part);
     first.into_iter().filter_map(close).collect()
 }
@@ -45,7 +45,11 @@ const MAX_TRIED: usize = 16;
 /// Returns one cycle per component that has no cycle of only hard links. Its first link is soft, and the rest are hard. Soft links
 /// are numbered after the hard links.
 #[must_use]
-pub(super) fn cycles_with_soft_link(nodes: usize, hard: &[Link], soft: &[Link]) -> Vec<Vec<usize>> {
+pub(super) fn cycles_with_soft_link(
+    nodes: usize,
+    hard: &[GraphEdge],
+    soft: &[GraphEdge],
+) -> Vec<Vec<usize>> {
     if hard.is_empty() || soft.is_empty() {
         return Vec::new();
     }
@@ -67,7 +71,7 @@ pub(super) fn cycles_with_soft_link(nodes: usize, hard: &[Link], soft: &[Link]) 
             continue;
         }
         *tried += 1;
-        let in_part = |link: &Link| parts[link.from] == part && parts[link.to] == part;
+        let in_part = |link: &GraphEdge| parts[link.from] == part && parts[link.to] == part;
         if let Some(cycle) = cycle(&links, &of_hard, index, in_part) {
             *tried = MAX_TRIED;
             found.push(cycle);
@@ -83,7 +87,7 @@ struct Adjacency {
 }
 
 impl Adjacency {
-    fn new(nodes: usize, links: &[Link]) -> Self {
+    fn new(nodes: usize, links: &[GraphEdge]) -> Self {
         let mut first = vec![0; nodes + 1];
         for link in links {
             first[link.from + 1] += 1;
@@ -114,8 +118,8 @@ const NONE: u32 = u32::MAX;
 
 /// Returns the strongly connected component of each node (R. Tarjan, "Depth-first search and linear graph algorithms", 1972). It
 /// uses an explicit stack, because a chain can be as long as the set.
-fn parts(nodes: usize, links: &[Link], ways: &Adjacency) -> Vec<u32> {
-    let mut walk = Walk {
+fn parts(nodes: usize, links: &[GraphEdge], ways: &Adjacency) -> Vec<u32> {
+    let mut walk = Tarjan {
         order: vec![NONE; nodes],
         low: vec![NONE; nodes],
         part: vec![NONE; nodes],
@@ -154,7 +158,7 @@ fn parts(nodes: usize, links: &[Link], ways: &Adjacency) -> Vec<u32> {
 }
 
 /// The state of Tarjan's algorithm.
-struct Walk {
+struct Tarjan {
     order: Vec<u32>,
     low: Vec<u32>,
     part: Vec<u32>,
@@ -163,7 +167,7 @@ struct Walk {
     parts: u32,
 }
 
-impl Walk {
+impl Tarjan {
     fn meet(&mut self, node: usize) {
         self.order[node] = self.met;
         self.low[node] = self.met;
@@ -188,12 +192,12 @@ impl Walk {
 
 /// Returns the shortest cycle that starts with a link and uses only allowed links.
 fn cycle(
-    links: &[Link],
+    links: &[GraphEdge],
     ways: &Adjacency,
     first: usize,
-    counts: impl Fn(&Link) -> bool,
+    counts: impl Fn(&GraphEdge) -> bool,
 ) -> Option<Vec<usize>> {
-    let Link {
+    let GraphEdge {
         from: home,
         to: start,
         ..
@@ -229,8 +233,8 @@ fn cycle(
 mod tests {
     use super::*;
 
-    fn links(pairs: &[(usize, usize)]) -> Vec<Link> {
-        let link = |&(from, to)| Link { from, to, cost: 1 };
+    fn links(pairs: &[(usize, usize)]) -> Vec<GraphEdge> {
+        let link = |&(from, to)| GraphEdge { from, to, cost: 1 };
         pairs.iter().map(link).collect()
     }
 

@@ -7,16 +7,16 @@ use rustc_hash::FxBuildHasher;
 /// Object indexes, sorted by the hash of key and namespace. Results are only candidates, which the caller must compare.
 #[derive(Debug, Default)]
 pub(super) struct HashIndex {
-    entries: Vec<Entry>,
+    entries: Vec<HashedIndex>,
 }
 
 /// A hash and an object index.
-type Entry = (u64, u32);
+type HashedIndex = (u64, u32);
 
 /// The object indexes for one key.
 pub(super) type Found<'i> = std::iter::Map<
-    std::iter::Flatten<std::array::IntoIter<&'i [Entry], 2>>,
-    fn(&'i Entry) -> usize,
+    std::iter::Flatten<std::array::IntoIter<&'i [HashedIndex], 2>>,
+    fn(&'i HashedIndex) -> usize,
 >;
 
 /// The namespace part of a hash. Each entry is stored under its own namespace or none, and again under all.
@@ -53,10 +53,10 @@ impl HashIndex {
     /// Returns the number of candidates for a key.
     pub(super) fn count(&self, namespace: Option<&str>, key: impl Hash) -> usize {
         let ranges = self.ranges(namespace, &key).into_iter();
-        ranges.map(<[Entry]>::len).sum()
+        ranges.map(<[HashedIndex]>::len).sum()
     }
 
-    fn ranges(&self, namespace: Option<&str>, key: &impl Hash) -> [&[Entry]; 2] {
+    fn ranges(&self, namespace: Option<&str>, key: &impl Hash) -> [&[HashedIndex]; 2] {
         match namespace {
             Some(name) => [
                 self.under(hash(&NamespaceKey::Own(name), key)),
@@ -66,7 +66,7 @@ impl HashIndex {
         }
     }
 
-    fn under(&self, hash: u64) -> &[Entry] {
+    fn under(&self, hash: u64) -> &[HashedIndex] {
         let start = self.entries.partition_point(|(other, _)| *other < hash);
         let rest = &self.entries[start..];
         let end = rest.partition_point(|(other, _)| *other == hash);

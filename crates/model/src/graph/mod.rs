@@ -26,7 +26,7 @@ pub use bootstrap::{AddressIndex, Dependency, DependencyCycle, Need, Step, StepK
 pub use choice::NearMiss;
 pub use claims::{Claim, ClaimUse, StorageClass, is_default_class, is_usual_class};
 pub use custom_references::{CustomReference, custom_references};
-pub use cycles::{Link, cycles};
+pub use cycles::{GraphEdge, cycles};
 pub use drivers::drives;
 pub use presence::{MissingReason, OBJECT_STORE_HOST, ObjectRef, TLS_HOST, pods_with};
 pub(super) use references::references;
@@ -58,7 +58,7 @@ pub struct Edge<'t> {
 
 /// The indexes of a set, each built on first use.
 #[derive(Debug, Default)]
-pub struct Index<'t> {
+pub struct GraphIndex<'t> {
     names: OnceLock<HashIndex>,
     labels: OnceLock<HashIndex>,
     by_namespace: OnceLock<HashIndex>,
@@ -78,12 +78,12 @@ pub struct Index<'t> {
 pub struct Graph<'s, 't> {
     /// The set.
     pub set: &'s ObjectSet<'t>,
-    index: &'s Index<'t>,
+    index: &'s GraphIndex<'t>,
 }
 
 impl<'s, 't> Graph<'s, 't> {
     /// Creates the graph of a set, with `index` as its cache.
-    pub(super) fn new(set: &'s ObjectSet<'t>, index: &'s Index<'t>) -> Self {
+    pub(super) fn new(set: &'s ObjectSet<'t>, index: &'s GraphIndex<'t>) -> Self {
         Self { set, index }
     }
 
@@ -100,7 +100,7 @@ impl<'s, 't> Graph<'s, 't> {
         objects.filter(move |(_, object)| {
             object.is(group, kind)
                 && object.name == name
-                && shares(object.namespace.as_deref(), namespace)
+                && may_share_namespace(object.namespace.as_deref(), namespace)
         })
     }
 
@@ -153,7 +153,7 @@ impl<'s, 't> Graph<'s, 't> {
 
 /// Returns whether two objects might be in the same namespace. An unset namespace matches any.
 #[must_use]
-pub fn shares(one: Option<&str>, other: Option<&str>) -> bool {
+pub fn may_share_namespace(one: Option<&str>, other: Option<&str>) -> bool {
     one.is_none() || other.is_none() || one == other
 }
 

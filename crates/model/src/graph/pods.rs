@@ -6,7 +6,7 @@ use seaworthy_base::budget::MAX_COMPARED;
 use seaworthy_yaml::Node;
 
 use super::index::HashIndex;
-use super::{Edge, End, Graph, shares};
+use super::{Edge, End, Graph, may_share_namespace};
 use crate::{Object, ObjectSet, Selector, Workload};
 
 /// The label that the StatefulSet controller gives every pod: the name of the set, a dash, a number.
@@ -84,7 +84,7 @@ impl<'s, 't> Graph<'s, 't> {
         let Some(selector) = self.selectors().of(service) else {
             return false;
         };
-        shares(namespace, workload.object.namespace.as_deref())
+        may_share_namespace(namespace, workload.object.namespace.as_deref())
             && selector
                 .equalities()
                 .all(|(key, value)| label(workload, key).is_some_and(|own| own == stem(key, value)))
@@ -148,14 +148,14 @@ fn labelled(set: &ObjectSet<'_>) -> HashIndex {
 fn selector_of<'t>(service: &Object<'t>) -> Option<Selector<'t>> {
     let spec = service.root.get("spec")?;
     let is_alias = spec.has_text("type", "ExternalName");
-    Selector::of_map(spec.get("selector").filter(|_| !is_alias))
+    Selector::from_map(spec.get("selector").filter(|_| !is_alias))
 }
 
 /// The labels of a workload's pods: those of its template, and the one that a StatefulSet's controller adds.
 pub(super) fn labels<'t>(
     workload: Workload<'_, 't>,
 ) -> impl Iterator<Item = (Cow<'t, str>, Cow<'t, str>)> {
-    let written = written(workload).into_iter().flat_map(Node::entries);
+    let written = written_labels(workload).into_iter().flat_map(Node::entries);
     let written = written.filter_map(|value| Some((value.key_text()?, value.text())));
     let added = label(workload, POD_NAME).map(|value| (Cow::Borrowed(POD_NAME), value));
     written.chain(added)
@@ -166,11 +166,11 @@ pub(super) fn label<'t>(workload: Workload<'_, 't>, key: &str) -> Option<Cow<'t,
     if key == POD_NAME && workload.object.is("apps", "StatefulSet") {
         return Some(workload.object.name.clone());
     }
-    written(workload)?.get(key).map(Node::text)
+    written_labels(workload)?.get(key).map(Node::text)
 }
 
 /// Returns the labels of the template, or those of the selector if there is no template.
-fn written<'t>(workload: Workload<'_, 't>) -> Option<Node<'t>> {
+fn written_labels<'t>(workload: Workload<'_, 't>) -> Option<Node<'t>> {
     let labels = workload.pod.labels();
     let asked = || workload.object.root.at("/spec/selector/matchLabels");
     labels.or_else(|| asked().filter(|_| !workload.pod.is_written()))

@@ -7,7 +7,7 @@ use seaworthy_base::budget::MAX_COMPARED;
 use seaworthy_base::value::{near, placeholder};
 
 use super::index::HashIndex;
-use super::{Graph, pods, products, shares};
+use super::{Graph, may_share_namespace, pods, products};
 use crate::{Object, ObjectSet, WorkloadRole};
 
 /// The kind under which [`Graph::existing`] lists the hosts of object stores. A finding about such a host needs it to exist.
@@ -97,11 +97,11 @@ impl<'s, 't> Graph<'s, 't> {
         let mut like = self.of_kind((group, kind), namespace).take(MAX_COMPARED);
         let mut others = self.of_kind((group, kind), None).take(MAX_COMPARED);
         let might_be_it = |other: &Object| {
-            placeholder::is_unknown(&other.name)
+            placeholder::is_placeholder(&other.name)
                 && other
                     .namespace
                     .as_deref()
-                    .is_none_or(|own| Some(own) == namespace || placeholder::is_unknown(own))
+                    .is_none_or(|own| Some(own) == namespace || placeholder::is_placeholder(own))
         };
         let near = like.find(|(_, other)| near::is_typo(name, &other.name));
         Some(match near {
@@ -139,8 +139,8 @@ impl<'s, 't> Graph<'s, 't> {
             .iter()
             .filter(|_| kind == "Secret");
         let creators = creators.flat_map(|kind| self.of_kind(*kind, namespace));
-        let created =
-            creators.filter_map(|(index, it)| Some((index, products::of_object(it).pop()?.1)));
+        let created = creators
+            .filter_map(|(index, it)| Some((index, products::object_products(it).pop()?.1)));
         defined
             .chain(created)
             .take(MAX_COMPARED)
@@ -187,8 +187,8 @@ impl<'s, 't> Graph<'s, 't> {
         makers.find(|&index| {
             let object = self.set.objects.get(index);
             object.is_some_and(|object| {
-                shares(object.namespace.as_deref(), wanted.namespace)
-                    && products::of_object(object)
+                may_share_namespace(object.namespace.as_deref(), wanted.namespace)
+                    && products::object_products(object)
                         .iter()
                         .any(|(kind, name)| *kind == wanted.kind && name == wanted.name)
             })
@@ -223,12 +223,12 @@ impl<'s, 't> Graph<'s, 't> {
                 namespace,
                 &object.name,
             ));
-            for (kind, name) in products::of_object(object) {
+            for (kind, name) in products::object_products(object) {
                 visit(ObjectRef::new(("", kind), namespace, &name));
             }
         }
         for (_, document) in &self.set.documents {
-            for (kind, name) in products::of_kustomization(*document) {
+            for (kind, name) in products::kustomization_products(*document) {
                 visit(ObjectRef::new(("", kind), None, &name));
             }
         }
@@ -244,7 +244,7 @@ impl<'s, 't> Graph<'s, 't> {
         let found = by_kind.find(namespace, (group, kind));
         let objects = found.map(move |index| (index, &self.set.objects[index]));
         objects.filter(move |(_, object)| {
-            object.is(group, kind) && shares(object.namespace.as_deref(), namespace)
+            object.is(group, kind) && may_share_namespace(object.namespace.as_deref(), namespace)
         })
     }
 
@@ -324,8 +324,8 @@ impl<'s, 't> Graph<'s, 't> {
             let Some(maker) = self.set.objects.get(index) else {
                 return false;
             };
-            let mut made = products::of_object(maker).into_iter();
-            shares(maker.namespace.as_deref(), namespace)
+            let mut made = products::object_products(maker).into_iter();
+            may_share_namespace(maker.namespace.as_deref(), namespace)
                 && made.any(|(other, made)| other == kind && made == name)
         })
     }
@@ -349,14 +349,14 @@ impl ObjectLookup {
             let key: (&str, &str) = (object.intended_group(), &object.kind);
             (index, object.namespace.as_deref(), key)
         });
-        let mut made: Vec<(usize, Option<&str>, products::Product<'_>)> = Vec::new();
+        let mut made: Vec<(usize, Option<&str>, products::CreatedObject<'_>)> = Vec::new();
         for (index, object) in objects() {
             let namespace = object.namespace.as_deref();
-            let products = products::of_object(object).into_iter();
+            let products = products::object_products(object).into_iter();
             made.extend(products.map(|product| (index, namespace, product)));
         }
         for (_, document) in &set.documents {
-            let products = products::of_kustomization(*document).into_iter();
+            let products = products::kustomization_products(*document).into_iter();
             made.extend(products.map(|product| (0, None, product)));
         }
         let makers = objects().filter(|(_, object)| products::may_make_anything(object));

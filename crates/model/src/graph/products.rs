@@ -8,7 +8,7 @@ use super::{items, text};
 use crate::{Object, access, chart_name};
 
 /// The kind and name of a created object.
-pub(super) type Product<'t> = (&'static str, Cow<'t, str>);
+pub(super) type CreatedObject<'t> = (&'static str, Cow<'t, str>);
 
 /// The most common kinds that create exactly one Secret.
 pub(super) const SECRET_CREATORS: &[(&str, &str)] = &[
@@ -111,7 +111,7 @@ pub(super) fn open_namespace<'t>(object: &Object<'t>) -> Option<Option<Cow<'t, s
 /// <https://cert-manager.io/docs/reference/api-docs/>,
 /// <https://developer.hashicorp.com/vault/docs/platform/k8s/vso/api-reference>,
 /// <https://infisical.com/docs/integrations/platforms/kubernetes/overview> and <https://github.com/bitwarden/sm-kubernetes>.
-pub(super) fn of_object<'t>(object: &Object<'t>) -> Vec<Product<'t>> {
+pub(super) fn object_products<'t>(object: &Object<'t>) -> Vec<CreatedObject<'t>> {
     let root = object.root;
     let at = |pointer: &str| root.text_at(pointer);
     let or_own = |name: Option<Cow<'t, str>>| Some(name.unwrap_or_else(|| object.name.clone()));
@@ -134,7 +134,8 @@ pub(super) fn of_object<'t>(object: &Object<'t>) -> Vec<Product<'t>> {
             .or_else(|| object.annotation("service.alpha.openshift.io/serving-cert-secret-name")),
         _ => None,
     };
-    let mut made: Vec<Product<'t>> = secret.map(|name| ("Secret", name)).into_iter().collect();
+    let mut made: Vec<CreatedObject<'t>> =
+        secret.map(|name| ("Secret", name)).into_iter().collect();
     match (object.group(), &*object.kind) {
         ("secrets-store.csi.x-k8s.io", "SecretProviderClass") => {
             let spec = root.get("spec").into_iter();
@@ -151,15 +152,15 @@ pub(super) fn of_object<'t>(object: &Object<'t>) -> Vec<Product<'t>> {
             let names = entries.filter(|_| issued);
             made.extend(names.filter_map(|entry| Some(("Secret", text(entry, "secretName")?))));
         }
-        ("batch", "Job" | "CronJob") => made.extend(of_job(root)),
-        ("apps", "StatefulSet") => made.extend(of_stateful_set(object)),
+        ("batch", "Job" | "CronJob") => made.extend(job_products(root)),
+        ("apps", "StatefulSet") => made.extend(stateful_set_products(object)),
         _ => {}
     }
     made
 }
 
 /// Returns the Secrets that a job creates with `--secret-name=x`, as webhook certificate jobs do.
-fn of_job<'t>(root: Node<'t>) -> impl Iterator<Item = Product<'t>> {
+fn job_products<'t>(root: Node<'t>) -> impl Iterator<Item = CreatedObject<'t>> {
     let template = root
         .at("/spec/template")
         .or_else(|| root.at("/spec/jobTemplate/spec/template"));
@@ -177,7 +178,7 @@ fn of_job<'t>(root: Node<'t>) -> impl Iterator<Item = Product<'t>> {
 const MAX_CLAIMS: i64 = 16;
 
 /// The claims of a StatefulSet: template, set and ordinal, with dashes between.
-fn of_stateful_set<'t>(object: &Object<'t>) -> Vec<Product<'t>> {
+fn stateful_set_products<'t>(object: &Object<'t>) -> Vec<CreatedObject<'t>> {
     let root = object.root;
     let replicas = root.int_at("/spec/replicas").unwrap_or(1);
     let templates = root.get("spec").into_iter();
@@ -195,7 +196,7 @@ fn of_stateful_set<'t>(object: &Object<'t>) -> Vec<Product<'t>> {
 }
 
 /// Returns the output of a kustomization's generators, without the hash suffix.
-pub(super) fn of_kustomization(document: Document<'_>) -> Vec<Product<'_>> {
+pub(super) fn kustomization_products(document: Document<'_>) -> Vec<CreatedObject<'_>> {
     let lists = [
         ("configMapGenerator", "ConfigMap"),
         ("secretGenerator", "Secret"),

@@ -52,10 +52,10 @@ impl Referent {
 pub(crate) fn references<'t>(root: Node<'t>, pod: &PodSpec<'t>) -> Vec<Reference<'t>> {
     let mut found = Vec::new();
     for volume in pod.volumes() {
-        of_volume(volume, &mut found);
+        add_volume_references(volume, &mut found);
     }
     for container in pod.containers() {
-        of_container(container.node, &mut found);
+        add_container_references(container.node, &mut found);
     }
     for secret in items(pod.spec, "imagePullSecrets") {
         found.extend(secret.get("name").map(|name| Reference {
@@ -117,7 +117,7 @@ impl<'s, 't> Graph<'s, 't> {
     }
 }
 
-fn of_volume<'t>(volume: Node<'t>, out: &mut Vec<Reference<'t>>) {
+fn add_volume_references<'t>(volume: Node<'t>, out: &mut Vec<Reference<'t>>) {
     for (source, name, to) in [
         ("configMap", "name", Referent::ConfigMap),
         ("secret", "secretName", Referent::Secret),
@@ -144,7 +144,7 @@ fn of_volume<'t>(volume: Node<'t>, out: &mut Vec<Reference<'t>>) {
     }
 }
 
-fn of_container<'t>(container: Node<'t>, out: &mut Vec<Reference<'t>>) {
+fn add_container_references<'t>(container: Node<'t>, out: &mut Vec<Reference<'t>>) {
     let variables = items(container, "env").filter_map(|variable| variable.get("valueFrom"));
     for (from, kind, to) in variables
         .flat_map(|from| {

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use seaworthy_yaml::Node;
 
-use super::{Graph, items, shares, text};
+use super::{Graph, items, may_share_namespace, text};
 use crate::{Object, ObjectSet, Selector, Workload};
 
 /// One webhook of a configuration.
@@ -51,7 +51,8 @@ impl<'t> Webhook<'t> {
     #[must_use]
     pub fn is_served_by(&self, service: &Object<'_>) -> bool {
         self.service().is_some_and(|(namespace, name)| {
-            name == service.name && shares(namespace.as_deref(), service.namespace.as_deref())
+            name == service.name
+                && may_share_namespace(namespace.as_deref(), service.namespace.as_deref())
         })
     }
 

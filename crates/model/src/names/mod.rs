@@ -64,15 +64,15 @@ impl<'s, 't> Graph<'s, 't> {
     pub fn addresses(self, workload: Workload<'s, 't>) -> Vec<Address<'t>> {
         let mut found = Vec::new();
         for edge in self.services_of(workload) {
-            self.of_service(edge, &mut found);
+            self.add_service(edge, &mut found);
         }
-        self.of_host_ports(workload, &mut found);
+        self.add_host_ports(workload, &mut found);
         self.declared(workload, &mut found);
         found
     }
 
     /// Adds each `hostPort`, and every port of a pod that uses the host network.
-    fn of_host_ports(self, workload: Workload<'s, 't>, out: &mut Vec<Address<'t>>) {
+    fn add_host_ports(self, workload: Workload<'s, 't>, out: &mut Vec<Address<'t>>) {
         let is_in_network = workload.pod.spec.is_true("hostNetwork");
         let ports = workload
             .pod

@@ -26,7 +26,7 @@ const MAX_COUNT: usize = 64;
 
 impl<'s, 't> Graph<'s, 't> {
     /// Adds the addresses of a Service and of its routes.
-    pub(super) fn of_service(self, selection: Edge<'t>, out: &mut Vec<Address<'t>>) {
+    pub(super) fn add_service(self, selection: Edge<'t>, out: &mut Vec<Address<'t>>) {
         let index = selection.from.object;
         let service = &self.set.objects[index];
         let select = Hop {

@@ -128,7 +128,7 @@ impl<'t> PodSpec<'t> {
 }
 
 /// A security context field and its container; `None` for the pod's own context.
-type Setting<'t> = (Option<Container<'t>>, Node<'t>);
+type SecurityField<'t> = (Option<Container<'t>>, Node<'t>);
 
 impl<'t> PodChecker<'_, 't> {
     /// Returns whether the level is `restricted` and the version is at least 1.`minor`.
@@ -148,7 +148,7 @@ impl<'t> PodChecker<'_, 't> {
     }
 
     /// Returns a field from every security context that sets it, starting with the pod's.
-    fn settings(&self, pointer: &str) -> Vec<Setting<'t>> {
+    fn settings(&self, pointer: &str) -> Vec<SecurityField<'t>> {
         let of = |holder: Node<'t>| holder.get("securityContext")?.at(pointer);
         let of_pod = of(self.pod.spec).map(|node| (None, node));
         let containers = self.pod.containers();
@@ -158,7 +158,7 @@ impl<'t> PodChecker<'_, 't> {
 
     /// Reports a forbidden value, unless it is a placeholder.
     fn forbid(&mut self, container: Option<Container<'t>>, node: Node<'t>, what: String) {
-        if node.kind() != Kind::Scalar || !placeholder::is_unknown(&node.text()) {
+        if node.kind() != Kind::Scalar || !placeholder::is_placeholder(&node.text()) {
             self.push(container, node, None, what);
         }
     }
@@ -173,7 +173,7 @@ impl<'t> PodChecker<'_, 't> {
             }
         }
         let is_unknown =
-            |entry: Node<'_>| placeholder::is_unknown(&entry.key_text().unwrap_or_default());
+            |entry: Node<'_>| placeholder::is_placeholder(&entry.key_text().unwrap_or_default());
         if !parent.entries().any(is_unknown) {
             self.push(Some(container), parent, Some(field), what);
         }

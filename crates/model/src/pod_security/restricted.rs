@@ -1,6 +1,6 @@
 //! The additional controls of the `restricted` level.
 
-use super::{PodChecker, Setting, baseline, owner_name};
+use super::{PodChecker, SecurityField, baseline, owner_name};
 use crate::Container;
 
 /// The allowed volume types.
@@ -79,7 +79,7 @@ pub(super) fn run_as_non_root(checker: &mut PodChecker) {
 /// Returns the containers for which neither they nor the pod set the field.
 fn without_setting<'t>(
     checker: &PodChecker<'_, 't>,
-    settings: &[Setting<'t>],
+    settings: &[SecurityField<'t>],
 ) -> Vec<Container<'t>> {
     if settings.iter().any(|(container, _)| container.is_none()) {
         return Vec::new();

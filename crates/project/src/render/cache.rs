@@ -28,10 +28,10 @@ impl RenderCache {
 
 /// Results by the hash of their arguments.
 #[derive(Debug)]
-pub struct Memo<T>(Mutex<BTreeMap<u64, Entry<T>>>);
+pub struct Memo<T>(Mutex<BTreeMap<u64, CachedResult<T>>>);
 
 #[derive(Debug)]
-struct Entry<T> {
+struct CachedResult<T> {
     value: Arc<T>,
     accesses: Arc<Accesses>,
     cost: Amount,
@@ -93,7 +93,7 @@ impl<T> Memo<T> {
                 };
                 let own = Budget::new(left);
                 let value = Arc::new(compute(&recorder, &own));
-                let entry = Entry {
+                let entry = CachedResult {
                     value: value.clone(),
                     accesses: Arc::new(mem::take(&mut *lock(&recorder.accesses))),
                     cost: own.charged(),

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use seaworthy_base::span::{Location, OriginId, Span, narrow};
 use seaworthy_helm::{Chart, ErrorKind, FileSpan, Release, RemoteChart, SetKind, ValuesLayer};
-use seaworthy_kustomize::{Builder, Data, Value, to_json};
+use seaworthy_kustomize::{Builder, Value, ValueContent, to_json};
 
-use super::job::{Job, Result, Stop};
+use super::job::{Job, JobResult, Stop};
 use super::{RENDER_FAILED, chart_findings};
 
 /// Begins the name of an [`InlineValues`], which is followed by its index. No file has such a name.
@@ -53,7 +53,7 @@ impl Install {
         let mut inline = InlineValues::default();
         if values.is_string() {
             inline.push(job, values.text(), values.origin);
-            inline.written = job.written(values.origin);
+            inline.written = job.origin_text(values.origin);
         } else {
             inline.write(job, values);
         }
@@ -109,8 +109,8 @@ impl InlineValues {
 
     fn write(&mut self, job: &Job<'_>, value: &Value) {
         match &value.data {
-            Data::Scalar(_) => self.push(job, &to_json(value).to_string(), value.origin),
-            Data::List(items) => {
+            ValueContent::Scalar(_) => self.push(job, &to_json(value).to_string(), value.origin),
+            ValueContent::List(items) => {
                 self.push(job, "[", value.origin);
                 for (index, item) in items.iter().enumerate() {
                     self.text += if index > 0 { ", " } else { "" };
@@ -118,7 +118,7 @@ impl InlineValues {
                 }
                 self.text += "]";
             }
-            Data::Map(entries) => {
+            ValueContent::Map(entries) => {
                 self.push(job, "{", value.origin);
                 for (index, entry) in entries.iter().enumerate() {
                     self.text += if index > 0 { ", " } else { "" };
@@ -156,7 +156,7 @@ impl Job<'_> {
         &mut self,
         remote: Option<RemoteChart>,
         at: &Value,
-    ) -> Result<String> {
+    ) -> JobResult<String> {
         if let Some(chart) = &self.settings.chart {
             return Ok(super::paths::below("", chart));
         }
@@ -190,7 +190,7 @@ impl Job<'_> {
     }
 
     /// Renders the chart at `path`.
-    pub(super) fn install(&mut self, path: &str, mut install: Install) -> Result<Vec<Value>> {
+    pub(super) fn install(&mut self, path: &str, mut install: Install) -> JobResult<Vec<Value>> {
         self.rendering
             .chart
             .get_or_insert_default()
@@ -222,7 +222,7 @@ impl Job<'_> {
         release.chart_version = install
             .build_metadata
             .map(|metadata| format!("{version}+{metadata}"));
-        let seaworthy_helm::Rendering {
+        let seaworthy_helm::ChartOutput {
             mut output,
             errors,
             incomplete,
@@ -246,14 +246,14 @@ impl Job<'_> {
             .add(chart, incomplete, locate);
         let undecided = undecided
             .iter()
-            .map(|place| chart_findings::of_undecided(place, locate));
+            .map(|place| chart_findings::undecided_gap(place, locate));
         rendering.undecided.extend(undecided);
         if !self.settings.is_exact {
             let unused = chart.unused_values(&install.release.values);
             rendering.warnings.extend(
                 unused
                     .iter()
-                    .map(|key| chart_findings::of_unused(chart, key, locate)),
+                    .map(|key| chart_findings::unused_key_problem(chart, key, locate)),
             );
             // The values that only the cluster has are mostly the passwords.
             let random = if rendering.is_partial {
@@ -261,16 +261,18 @@ impl Job<'_> {
             } else {
                 &random[..]
             };
-            rendering.warnings.extend(chart_findings::of_random(
-                chart,
-                random,
-                install.has_cluster,
-                locate,
-            ));
+            rendering
+                .warnings
+                .extend(chart_findings::random_value_problems(
+                    chart,
+                    random,
+                    install.has_cluster,
+                    locate,
+                ));
         }
         if let Some(error) = errors
             .iter()
-            .min_by_key(|error| chart_findings::is_gap(error))
+            .min_by_key(|error| chart_findings::is_inconclusive(error))
         {
             match self.chart_error(error, &install) {
                 // The other templates are not affected.
@@ -310,7 +312,7 @@ impl Job<'_> {
         let is_uncertain = self.rendering.is_partial
             || self.inputs.is_detached
             || has_variables
-            || chart_findings::is_gap(error);
+            || chart_findings::is_inconclusive(error);
         if is_uncertain && !self.settings.is_exact {
             return Stop::Gap(
                 install.origin,
@@ -321,7 +323,7 @@ impl Job<'_> {
             );
         }
         let anchor = self.builder.location(install.origin);
-        let mut diagnostic = chart_findings::of_error(error, anchor, &mut |place| {
+        let mut diagnostic = chart_findings::error_problem(error, anchor, &mut |place| {
             install.locate(&mut self.builder, place)
         });
         if error.kind == ErrorKind::Required {

@@ -8,7 +8,7 @@ use seaworthy_base::span::{Gap, Location};
 use seaworthy_base::value::Version;
 use seaworthy_helm::{Chart, ErrorKind, FileSpan, RandomValue, Release, UnmatchedKey};
 
-use super::{Diagnostic, Settings};
+use super::{RenderProblem, RenderSettings};
 
 /// The ID of the rule that reports what Helm refuses to render.
 pub const RENDER_FAILED: &str = "chart-render-failed";
@@ -61,7 +61,7 @@ impl ChartInfo {
     }
 }
 
-impl Settings {
+impl RenderSettings {
     /// Sets what a chart learns about the cluster. Without a target version, that is the latest one that the chart supports.
     pub(super) fn describe_cluster(&self, chart: &Chart, release: &mut Release) {
         release.helm_version = self.helm_version;
@@ -77,7 +77,7 @@ impl Settings {
             .as_ref()
             .and_then(|version| version.parse::<Version>().ok());
         let versions = target.map_or_else(
-            || (0..=NEWEST).rev().map(Version::of_minor).collect(),
+            || (0..=NEWEST).rev().map(Version::from_minor).collect(),
             |target| vec![target],
         );
         let Some(version) = versions
@@ -122,7 +122,7 @@ fn served_apis(minor: u8) -> &'static BTreeSet<String> {
 }
 
 /// Whether an error proves nothing about the chart or its values.
-pub(super) fn is_gap(error: &seaworthy_helm::Error) -> bool {
+pub(super) fn is_inconclusive(error: &seaworthy_helm::Error) -> bool {
     matches!(
         error.kind,
         ErrorKind::KubeVersion | ErrorKind::Limit | ErrorKind::LfsPointer | ErrorKind::NeedsCluster
@@ -145,11 +145,11 @@ pub(super) fn summary(error: &seaworthy_helm::Error) -> String {
     }
 }
 
-pub(super) fn of_error(
+pub(super) fn error_problem(
     error: &seaworthy_helm::Error,
     anchor: Location,
     locate: &mut Locate<'_>,
-) -> Diagnostic {
+) -> RenderProblem {
     let message = summary(error);
     let help = match error.kind {
         _ if message.ends_with('…') => Some(format!(
@@ -172,13 +172,17 @@ pub(super) fn of_error(
         .iter()
         .map(|(place, label)| (locate(place), label.clone()))
         .collect();
-    Diagnostic {
+    RenderProblem {
         related,
-        ..Diagnostic::new(RENDER_FAILED, location, message, help)
+        ..RenderProblem::new(RENDER_FAILED, location, message, help)
     }
 }
 
-pub(super) fn of_unused(chart: &Chart, key: &UnmatchedKey, locate: &mut Locate<'_>) -> Diagnostic {
+pub(super) fn unused_key_problem(
+    chart: &Chart,
+    key: &UnmatchedKey,
+    locate: &mut Locate<'_>,
+) -> RenderProblem {
     let (rule, message) = match &key.suggestion {
         Some(meant) => (
             "chart-value-unused/misspelled",
@@ -193,15 +197,18 @@ pub(super) fn of_unused(chart: &Chart, key: &UnmatchedKey, locate: &mut Locate<'
             ),
         ),
     };
-    Diagnostic::new(rule, locate(&key.place), message, None)
+    RenderProblem::new(rule, locate(&key.place), message, None)
 }
 
-pub(super) fn of_undefined(key: &UnmatchedKey, locate: &mut Locate<'_>) -> Diagnostic {
+pub(super) fn undefined_value_problem(
+    key: &UnmatchedKey,
+    locate: &mut Locate<'_>,
+) -> RenderProblem {
     let help = key
         .suggestion
         .as_ref()
         .map(|meant| format!("did you mean `{meant}`?"));
-    Diagnostic::new(
+    RenderProblem::new(
         "chart-value-undefined",
         locate(&key.place),
         format!("`{}` is not defined in `values.yaml`", key.path),
@@ -209,7 +216,7 @@ pub(super) fn of_undefined(key: &UnmatchedKey, locate: &mut Locate<'_>) -> Diagn
     )
 }
 
-pub(super) fn of_undecided(place: &FileSpan, locate: &mut Locate<'_>) -> Gap {
+pub(super) fn undecided_gap(place: &FileSpan, locate: &mut Locate<'_>) -> Gap {
     Gap {
         location: locate(place),
         reason:
@@ -219,12 +226,12 @@ pub(super) fn of_undecided(place: &FileSpan, locate: &mut Locate<'_>) -> Gap {
 }
 
 /// One diagnostic per file. `has_cluster` says whether `lookup` works; it does not in Argo CD.
-pub(super) fn of_random(
+pub(super) fn random_value_problems(
     chart: &Chart,
     values: &[RandomValue],
     has_cluster: bool,
     locate: &mut Locate<'_>,
-) -> Vec<Diagnostic> {
+) -> Vec<RenderProblem> {
     let mut seen = BTreeSet::new();
     let diagnostics = values
         .iter()
@@ -256,7 +263,7 @@ pub(super) fn of_random(
                     _ if is_password => ("chart-random-value/secret", "on every upgrade"),
                     _ => ("chart-random-value/drift", "on every upgrade"),
                 };
-                Diagnostic::new(
+                RenderProblem::new(
                     rule,
                     locate(call),
                     format!("{function} changes a {kind} {when}"),

@@ -4,7 +4,7 @@ use seaworthy_helm::{Release, RemoteChart, ValuesLayer};
 use seaworthy_kustomize::{ChartRequest, Value};
 
 use super::chart::Install;
-use super::job::{Job, Result, Stop};
+use super::job::{Job, JobResult, Stop};
 use super::paths;
 
 impl Job<'_> {
@@ -12,7 +12,7 @@ impl Job<'_> {
         &mut self,
         directory: &str,
         kustomization: &Value,
-    ) -> Result<Vec<Value>> {
+    ) -> JobResult<Vec<Value>> {
         let without_charts = self.builder.build(directory, kustomization, Vec::new())?;
         let mut outputs = Vec::new();
         for request in self.builder.take_chart_requests() {
@@ -31,7 +31,10 @@ impl Job<'_> {
         Ok(self.builder.build(directory, kustomization, Vec::new())?)
     }
 
-    fn inflate(&mut self, ChartRequest { directory, entry }: &ChartRequest) -> Result<Vec<Value>> {
+    fn inflate(
+        &mut self,
+        ChartRequest { directory, entry }: &ChartRequest,
+    ) -> JobResult<Vec<Value>> {
         let name = entry.get("name").unwrap_or(entry);
         if self.settings.is_exact
             && !self
@@ -101,7 +104,7 @@ impl Job<'_> {
     }
 
     /// The chart in `chartHome`, where kustomize also keeps its downloads, or else the one from `seaworthy charts`.
-    fn find_chart(&mut self, directory: &str, entry: &Value, at: &Value) -> Result<String> {
+    fn find_chart(&mut self, directory: &str, entry: &Value, at: &Value) -> JobResult<String> {
         let [name, version, repository] =
             ["name", "version", "repo"].map(|key| entry.text_of(key).to_owned());
         let home = entry.get("chartHome").map_or("charts", Value::text);
@@ -123,7 +126,7 @@ impl Job<'_> {
         }
     }
 
-    fn values_file(&mut self, directory: &str, entry: &Value) -> Result<ValuesLayer> {
+    fn values_file(&mut self, directory: &str, entry: &Value) -> JobResult<ValuesLayer> {
         let written = entry.text();
         let Some(path) = paths::join(directory, written).filter(|_| !written.contains("://"))
         else {

@@ -12,10 +12,11 @@ use seaworthy_model::{is_cluster_scoped, is_named_cluster_scoped};
 
 use super::repositories::{Checkout, Repositories, used_paths};
 use super::{
-    BUILD_FAILED, Diagnostic, Renderer, Rendering, Resource, Resources, Settings, paths, values,
+    BUILD_FAILED, RenderProblem, RenderSettings, Renderer, Rendering, Resource, Resources, paths,
+    values,
 };
 
-pub(super) type Result<T> = std::result::Result<T, Stop>;
+pub(super) type JobResult<T> = std::result::Result<T, Stop>;
 
 /// The steps of a rendering that has no objects.
 const JOB_STEPS: usize = 10_000;
@@ -23,7 +24,7 @@ const JOB_STEPS: usize = 10_000;
 /// Why a rendering has no objects.
 pub(super) enum Stop {
     /// The real tool refuses it.
-    Error(Box<Diagnostic>),
+    Error(Box<RenderProblem>),
     /// It needs something that is not in the project.
     Gap(OriginId, String),
     /// kustomize refuses it.
@@ -46,7 +47,7 @@ impl From<seaworthy_kustomize::Error> for Stop {
 
 /// Everything that the rendering of an object depends on, other than the object and the files.
 #[derive(Default, Hash)]
-pub(super) struct Inputs {
+pub(super) struct JobInputs {
     /// Its Flux source, followed by the source of that.
     pub(super) sources: Vec<Resource>,
     /// The ConfigMaps and Secrets that it reads.
@@ -57,7 +58,7 @@ pub(super) struct Inputs {
     pub(super) is_detached: bool,
 }
 
-impl Inputs {
+impl JobInputs {
     pub(super) fn resolve(
         resource: &Resource,
         cluster: &Resources,
@@ -100,9 +101,9 @@ impl Inputs {
 /// The state of one rendering.
 pub(super) struct Job<'a> {
     pub(super) renderer: &'a Renderer<'a>,
-    pub(super) settings: &'a Settings,
+    pub(super) settings: &'a RenderSettings,
     pub(super) files: &'a dyn ProjectFiles,
-    pub(super) inputs: &'a Inputs,
+    pub(super) inputs: &'a JobInputs,
     pub(super) budget: &'a Budget,
     pub(super) builder: Builder<'a>,
     /// The result so far, without what the builder has.
@@ -113,9 +114,9 @@ impl<'a> Job<'a> {
     pub(super) fn new(
         renderer: &'a Renderer<'a>,
         files: &'a dyn ProjectFiles,
-        inputs: &'a Inputs,
+        inputs: &'a JobInputs,
         budget: &'a Budget,
-        options: seaworthy_kustomize::Options,
+        options: seaworthy_kustomize::BuildOptions,
     ) -> Self {
         let builder = Builder::new(files, options).within(budget);
         Self {
@@ -133,7 +134,7 @@ impl<'a> Job<'a> {
     pub(super) fn run(
         mut self,
         resource: &Resource,
-        render: fn(&mut Job<'_>, &Value, &Value) -> Result<Vec<Value>>,
+        render: fn(&mut Job<'_>, &Value, &Value) -> JobResult<Vec<Value>>,
     ) -> Rendering {
         let objects = self.import(resource).and_then(|object| {
             let parts = object
@@ -156,7 +157,7 @@ impl<'a> Job<'a> {
         rendering
     }
 
-    pub(super) fn build_directory(&mut self, directory: &str) -> Result<Vec<Value>> {
+    pub(super) fn build_directory(&mut self, directory: &str) -> JobResult<Vec<Value>> {
         self.rendering.directory = Some(directory.to_owned());
         let Some(kustomization) = self.builder.read_kustomization(directory)? else {
             return Ok(Vec::new());
@@ -168,7 +169,7 @@ impl<'a> Job<'a> {
                 .map_or(kustomization.origin, |first| first.origin),
         )?;
         // kustomize refuses a file in which everything is commented out, but Flux accepts it.
-        let is_blank = |entry: &seaworthy_kustomize::Entry| {
+        let is_blank = |entry: &seaworthy_kustomize::MappingEntry| {
             entry.value.is_null() || matches!(&*entry.key, "apiVersion" | "kind")
         };
         if !self.settings.is_exact
@@ -180,13 +181,13 @@ impl<'a> Job<'a> {
         self.build_with_charts(directory, &kustomization)
     }
 
-    fn begin(&mut self, anchor: OriginId) -> Result<()> {
+    fn begin(&mut self, anchor: OriginId) -> JobResult<()> {
         self.rendering.anchor = Some(self.builder.location(anchor));
         Ok(self.budget.spend(JOB_STEPS)?)
     }
 
     /// Counts the work of copying a value and looking up each of its keys.
-    pub(super) fn spend_on(&self, value: &Value) -> Result<()> {
+    pub(super) fn spend_on(&self, value: &Value) -> JobResult<()> {
         let entries = value.entries();
         let keys: usize = entries.iter().map(|entry| entry.key.len()).sum();
         self.budget
@@ -198,7 +199,7 @@ impl<'a> Job<'a> {
         children.try_for_each(|child| self.spend_on(child))
     }
 
-    pub(super) fn finish(mut self, objects: Result<Vec<Value>>) -> Rendering {
+    pub(super) fn finish(mut self, objects: JobResult<Vec<Value>>) -> Rendering {
         let objects = match objects {
             Ok(objects) => Ok(objects),
             Err(Stop::Build(error)) => Err(error),
@@ -230,7 +231,7 @@ impl<'a> Job<'a> {
             if self.budget.is_exhausted() {
                 rendering.anchor.get_or_insert(location);
             }
-            rendering.error = Some(Diagnostic::new(
+            rendering.error = Some(RenderProblem::new(
                 BUILD_FAILED,
                 location,
                 error.message,
@@ -244,12 +245,12 @@ impl<'a> Job<'a> {
             .any(|gap| gap.reason.ends_with(seaworthy_kustomize::NOT_IN_GIT));
         let notes = build.notes.into_iter();
         rendering.warnings.extend(
-            notes.map(|note| Diagnostic::new(note.rule, note.location, note.message, note.help)),
+            notes.map(|note| RenderProblem::new(note.rule, note.location, note.message, note.help)),
         );
         rendering
     }
 
-    pub(super) fn import(&mut self, resource: &Resource) -> Result<Option<Value>> {
+    pub(super) fn import(&mut self, resource: &Resource) -> JobResult<Option<Value>> {
         let value = resource
             .root()
             .map(|root| self.builder.import_rendered_node(root, resource.output()));
@@ -261,13 +262,13 @@ impl<'a> Job<'a> {
         rule: &'static str,
         at: OriginId,
         message: impl Into<String>,
-    ) -> Diagnostic {
-        Diagnostic::new(rule, self.builder.location(at), message.into(), None)
+    ) -> RenderProblem {
+        RenderProblem::new(rule, self.builder.location(at), message.into(), None)
     }
 
     pub(super) fn error(&self, at: &Value, message: impl Into<String>, help: &str) -> Stop {
         let help = Some(help.to_owned());
-        Stop::Error(Box::new(Diagnostic {
+        Stop::Error(Box::new(RenderProblem {
             help,
             ..self.diagnostic(BUILD_FAILED, at.origin, message)
         }))
@@ -285,7 +286,7 @@ impl<'a> Job<'a> {
         });
         if !is_certain
             || is_in_submodule
-            || placeholder::is_unknown(text)
+            || placeholder::is_placeholder(text)
             || text.contains("<no value>")
         {
             return Stop::Gap(
@@ -302,7 +303,7 @@ impl<'a> Job<'a> {
     }
 
     /// The decoded data of the ConfigMap or Secret that an entry of `substituteFrom` or `valuesFrom` refers to.
-    pub(super) fn referenced_data(&mut self, reference: &Value) -> Result<Option<Value>> {
+    pub(super) fn referenced_data(&mut self, reference: &Value) -> JobResult<Option<Value>> {
         let (kind, name) = (reference.text_of("kind"), reference.text_of("name"));
         let found = self
             .inputs
@@ -346,7 +347,7 @@ impl<'a> Job<'a> {
     }
 
     /// The text at an origin, as its file has it.
-    pub(super) fn written(&self, origin: OriginId) -> Option<String> {
+    pub(super) fn origin_text(&self, origin: OriginId) -> Option<String> {
         let (path, span) = self.builder.place(origin);
         // Not recorded: the file does not become an input by being quoted.
         let bytes = self.renderer.files.read(&path).ok()?;
@@ -356,7 +357,10 @@ impl<'a> Job<'a> {
     /// The location of `part` in the text at an origin, or else the whole origin.
     pub(super) fn find_in(&self, origin: OriginId, part: &str) -> Location {
         let mut location = self.builder.location(origin);
-        if let Some(at) = self.written(origin).and_then(|written| written.find(part)) {
+        if let Some(at) = self
+            .origin_text(origin)
+            .and_then(|written| written.find(part))
+        {
             location.span = Span::new(at, at + part.len()).after(location.span.start);
         }
         location
@@ -408,7 +412,7 @@ pub(super) fn data_of(object: &Value) -> Value {
             .flatten();
         let decoded =
             bytes.map(|bytes| Value::string(String::from_utf8_lossy(&bytes), entry.value.origin));
-        data.insert(seaworthy_kustomize::Entry {
+        data.insert(seaworthy_kustomize::MappingEntry {
             value: decoded.unwrap_or_else(|| entry.value.clone()),
             ..entry.clone()
         });
@@ -420,7 +424,7 @@ pub(super) fn data_of(object: &Value) -> Value {
     data
 }
 
-impl Diagnostic {
+impl RenderProblem {
     pub(super) fn new(
         rule: &'static str,
         location: Location,

@@ -12,9 +12,9 @@ use seaworthy_helm::{Chart, ErrorKind, FileSpan, Release, ValuesLayer};
 use super::chart_findings::{
     ChartInfo, {self},
 };
-use super::shares::{Account, Identity, Reserve};
-use super::walk::Walk;
-use super::{Candidate, Renderer, Rendering, Repositories, Resource, Root, Start, paths};
+use super::shares::{Identity, Reserve, StartBudget};
+use super::walk::GitOpsWalk;
+use super::{Candidate, Renderer, Rendering, Repositories, Resource, Root, StartKind, paths};
 
 /// Upper limit for the files in `ci/` that are rendered.
 const MAX_CI_FILES: usize = 100;
@@ -30,7 +30,7 @@ pub struct ValuesFile {
 
 /// A chart and the values to render it with.
 #[derive(Clone, Copy, Hash)]
-struct Variant<'v> {
+struct ChartVariant<'v> {
     directory: &'v str,
     values: &'v [ValuesFile],
     is_authors: bool,
@@ -67,9 +67,9 @@ impl Renderer<'_> {
                 } else {
                     Vec::new()
                 };
-                let walk = Walk::new(self, account, repositories, true);
+                let walk = GitOpsWalk::new(self, account, repositories, true);
                 Root {
-                    start: Start::Chart,
+                    start: StartKind::Chart,
                     files: vec![file.clone()],
                     listed: BTreeSet::new(),
                     units: walk.run(Some(rendering), resources, left),
@@ -93,10 +93,10 @@ impl Renderer<'_> {
         charts: &[Arc<str>],
         is_deployed: bool,
         is_gitops: bool,
-        account: &Account,
+        account: &StartBudget,
     ) -> Vec<(Arc<Rendering>, Amount)> {
-        let render = |variant: Variant<'_>, share| {
-            let mut identity = Identity::of_file(&paths::below(directory, "Chart.yaml"));
+        let render = |variant: ChartVariant<'_>, share| {
+            let mut identity = Identity::for_file(&paths::below(directory, "Chart.yaml"));
             identity.object[1] = variant.values.last().map_or("", |file| &file.path).into();
             account.pay(identity, share, |budget| self.variant(variant, budget))
         };
@@ -107,7 +107,7 @@ impl Renderer<'_> {
             contains(directory, file) || !charts.iter().any(|chart| contains(chart, file))
         });
         let given: Vec<_> = given.cloned().collect();
-        let variant = Variant {
+        let variant = ChartVariant {
             directory,
             values: &given,
             is_authors: given.is_empty(),
@@ -153,7 +153,7 @@ impl Renderer<'_> {
                 .any(supplies_values);
         let share = account.share / (1 + tests.len());
         let mut all = vec![render(
-            Variant {
+            ChartVariant {
                 expects_values,
                 ..variant
             },
@@ -162,7 +162,7 @@ impl Renderer<'_> {
         all.par_extend(
             tests
                 .par_chunks(1)
-                .map(|values| render(Variant { values, ..variant }, share)),
+                .map(|values| render(ChartVariant { values, ..variant }, share)),
         );
         let (mut all, left): (Vec<_>, Vec<_>) = all.into_iter().unzip();
         let needs_values = |rendering: &Arc<Rendering>| {
@@ -187,7 +187,7 @@ impl Renderer<'_> {
     /// Renders the chart in a directory with its defaults and with `crds/`, even if it is a dependency or needs values.
     pub(super) fn chart(&self, directory: &str, budget: &Budget) -> Arc<Rendering> {
         self.variant(
-            Variant {
+            ChartVariant {
                 directory,
                 values: &[],
                 is_authors: true,
@@ -198,7 +198,7 @@ impl Renderer<'_> {
         )
     }
 
-    fn variant(&self, variant: Variant<'_>, budget: &Budget) -> Arc<Rendering> {
+    fn variant(&self, variant: ChartVariant<'_>, budget: &Budget) -> Arc<Rendering> {
         self.cached(variant, budget, |files, budget| {
             let chart =
                 self.cache
@@ -228,7 +228,7 @@ impl Renderer<'_> {
     fn render_variant(
         &self,
         chart: &Chart,
-        variant: Variant<'_>,
+        variant: ChartVariant<'_>,
         files: &dyn ProjectFiles,
         budget: &Budget,
         rendering: &mut Rendering,
@@ -248,7 +248,7 @@ impl Renderer<'_> {
             rendering.archived.insert(file.path.as_str().into(), text);
         }
         self.settings.describe_cluster(chart, &mut release);
-        let seaworthy_helm::Rendering {
+        let seaworthy_helm::ChartOutput {
             mut output,
             errors,
             incomplete,
@@ -290,7 +290,7 @@ impl Renderer<'_> {
         let needs_values = add_errors(
             rendering,
             &errors,
-            Variant {
+            ChartVariant {
                 expects_values,
                 ..variant
             },
@@ -306,18 +306,20 @@ impl Renderer<'_> {
                 chart
                     .undefined_values()
                     .iter()
-                    .map(|key| chart_findings::of_undefined(key, locate)),
+                    .map(|key| chart_findings::undefined_value_problem(key, locate)),
             );
         }
         warnings.extend(
             unused
                 .iter()
-                .map(|key| chart_findings::of_unused(chart, key, locate)),
+                .map(|key| chart_findings::unused_key_problem(chart, key, locate)),
         );
-        warnings.extend(chart_findings::of_random(chart, &random, true, locate));
+        warnings.extend(chart_findings::random_value_problems(
+            chart, &random, true, locate,
+        ));
         let undecided = undecided
             .iter()
-            .map(|place| chart_findings::of_undecided(place, locate));
+            .map(|place| chart_findings::undecided_gap(place, locate));
         rendering.undecided = undecided.collect();
         let info = rendering.chart.insert(ChartInfo {
             is_authors: variant.is_authors,
@@ -354,7 +356,7 @@ fn keep_archived(rendering: &mut Rendering, chart: &Chart) {
 pub(super) fn charts_among(candidates: &[Candidate]) -> Vec<Arc<str>> {
     let charts = candidates
         .iter()
-        .filter(|one| one.start == Some(Start::Chart));
+        .filter(|one| one.start == Some(StartKind::Chart));
     charts.map(|one| one.path.clone()).collect()
 }
 
@@ -362,7 +364,7 @@ pub(super) fn charts_among(candidates: &[Candidate]) -> Vec<Arc<str>> {
 fn add_errors(
     rendering: &mut Rendering,
     errors: &[seaworthy_helm::Error],
-    variant: Variant<'_>,
+    variant: ChartVariant<'_>,
 ) -> bool {
     let anchor = rendering.anchor.unwrap_or_default();
     let asks_for_values = |error: &seaworthy_helm::Error| {
@@ -375,11 +377,11 @@ fn add_errors(
     };
     for error in errors
         .iter()
-        .filter(|error| !needs_values(error) && !chart_findings::is_gap(error))
+        .filter(|error| !needs_values(error) && !chart_findings::is_inconclusive(error))
     {
         rendering
             .warnings
-            .push(chart_findings::of_error(error, anchor, &mut |place| {
+            .push(chart_findings::error_problem(error, anchor, &mut |place| {
                 locate(&mut rendering.output, place)
             }));
     }

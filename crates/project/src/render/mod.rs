@@ -30,7 +30,7 @@ use seaworthy_kustomize::Removal;
 use seaworthy_yaml::Tree;
 use serde::Deserialize;
 
-use job::{Inputs, Job};
+use job::{Job, JobInputs};
 
 pub use cache::{Memo, RenderCache};
 pub use chart_findings::{ChartInfo, RENDER_FAILED};
@@ -38,8 +38,8 @@ pub use local_chart::ValuesFile;
 pub use paths::ancestors;
 pub use repositories::Repositories;
 pub use resource::{Resource, Resources};
-pub use roots::{Candidate, Root, Start};
-pub use walk::Unit;
+pub use roots::{Candidate, Root, StartKind};
+pub use walk::RenderingNode;
 
 /// The ID of the rule that reports what kustomize, Flux or Argo CD refuses to build.
 pub const BUILD_FAILED: &str = "build-failed";
@@ -57,9 +57,9 @@ pub struct Rendering {
     /// The location that requests the rendering: the name of the Flux or Argo CD object, or the start of the kustomization.
     pub anchor: Option<Location>,
     /// Why the real tool refuses it. There are no objects then.
-    pub error: Option<Diagnostic>,
+    pub error: Option<RenderProblem>,
     /// Mistakes that the real tool accepts.
-    pub warnings: Vec<Diagnostic>,
+    pub warnings: Vec<RenderProblem>,
     /// The fields that patches removed.
     pub removals: Vec<Removal>,
     /// The strings that Flux turned into another type by substituting a variable.
@@ -82,7 +82,7 @@ pub struct Rendering {
 
 /// A problem that rendering revealed.
 #[derive(Clone, Debug)]
-pub struct Diagnostic {
+pub struct RenderProblem {
     /// The ID of the rule that reports it, or `id/case`.
     pub rule: &'static str,
     /// The location to edit.
@@ -98,7 +98,7 @@ pub struct Diagnostic {
 /// How the tools are configured. The files of a project do not show this.
 #[derive(Clone, Debug, Default, Hash, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub struct Settings {
+pub struct RenderSettings {
     /// Refuses what the real tools refuse with these settings and the given objects.
     /// Otherwise, whatever depends on the cluster is assumed to work.
     #[serde(skip)]
@@ -145,7 +145,7 @@ pub enum Tracking {
 /// Renders the files of one project.
 pub struct Renderer<'a> {
     files: &'a dyn ProjectFiles,
-    settings: &'a Settings,
+    settings: &'a RenderSettings,
     cache: &'a RenderCache,
 }
 
@@ -153,7 +153,7 @@ impl<'a> Renderer<'a> {
     /// Creates a renderer that reuses the results in `cache` as long as the files that they read are unchanged.
     pub fn new(
         files: &'a dyn ProjectFiles,
-        settings: &'a Settings,
+        settings: &'a RenderSettings,
         cache: &'a RenderCache,
     ) -> Self {
         Self {
@@ -166,7 +166,7 @@ impl<'a> Renderer<'a> {
     /// Builds the kustomization in a directory. If the budget runs out, the result is a gap.
     pub fn kustomization(&self, directory: &str, budget: &Budget) -> Arc<Rendering> {
         self.cached(directory, budget, |files, budget| {
-            let inputs = Inputs::default();
+            let inputs = JobInputs::default();
             let mut job = Job::new(
                 self,
                 files,
@@ -187,7 +187,7 @@ impl<'a> Renderer<'a> {
         repositories: &Repositories,
         budget: &Budget,
     ) -> Arc<Rendering> {
-        let inputs = Inputs::resolve(resource, cluster, repositories);
+        let inputs = JobInputs::resolve(resource, cluster, repositories);
         self.cached(
             (resource, &inputs),
             budget,
@@ -244,12 +244,12 @@ impl<'a> Renderer<'a> {
     }
 }
 
-impl Settings {
-    fn kustomize_options(&self) -> seaworthy_kustomize::Options {
+impl RenderSettings {
+    fn kustomize_options(&self) -> seaworthy_kustomize::BuildOptions {
         let allows = |flag| !self.is_exact || self.kustomize_build_options.contains(flag);
-        seaworthy_kustomize::Options {
+        seaworthy_kustomize::BuildOptions {
             load_anywhere: allows("LoadRestrictionsNone"),
-            ..seaworthy_kustomize::Options::default()
+            ..seaworthy_kustomize::BuildOptions::default()
         }
     }
 }

@@ -9,7 +9,7 @@ use seaworthy_base::files::ProjectFiles;
 use seaworthy_yaml::Node;
 
 use super::paths;
-use super::resource::{Reference, Resource, Resources, text_at};
+use super::resource::{ObjectReference, Resource, Resources, text_at};
 
 /// How many paths of a repository must exist here before that is not taken for chance.
 const ENOUGH_PATHS: usize = 2;
@@ -120,7 +120,7 @@ impl Repositories {
     }
 
     /// The written source with this kind and name, unless there are different ones.
-    pub(super) fn source(&self, reference: &Reference) -> Option<&Resource> {
+    pub(super) fn source(&self, reference: &ObjectReference) -> Option<&Resource> {
         let address = |source: &Resource| (source.text("/spec/url"), source.text("/spec/ref/tag"));
         let mut named = self.sources.named(reference);
         named

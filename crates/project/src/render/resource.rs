@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use seaworthy_base::span::{RenderedText, SourceId};
 use seaworthy_base::value::contains;
-use seaworthy_model::{Object, every, objects};
+use seaworthy_model::{Object, objects, select_all};
 use seaworthy_yaml::{Node, Tree};
 
 use super::Rendering;
@@ -37,7 +37,7 @@ pub struct Resources {
 }
 
 /// A reference from one object to another.
-pub(super) struct Reference {
+pub(super) struct ObjectReference {
     pub(super) kind: String,
     pub(super) namespace: String,
     pub(super) name: String,
@@ -130,7 +130,10 @@ impl Resource {
         let root = self.root();
         pointers
             .iter()
-            .flat_map(|pointer| root.map(|root| every(root, pointer)).unwrap_or_default())
+            .flat_map(|pointer| {
+                root.map(|root| select_all(root, pointer))
+                    .unwrap_or_default()
+            })
             .collect()
     }
 
@@ -142,7 +145,7 @@ impl Resource {
     }
 
     /// The Flux source that it takes its files from.
-    pub(super) fn source(&self) -> Option<Reference> {
+    pub(super) fn source(&self) -> Option<ObjectReference> {
         self.references(&[
             "/spec/sourceRef",
             "/spec/chartRef",
@@ -152,12 +155,12 @@ impl Resource {
     }
 
     /// The ConfigMaps and Secrets that it takes variables or values from.
-    pub(super) fn data_references(&self) -> Vec<Reference> {
+    pub(super) fn data_references(&self) -> Vec<ObjectReference> {
         self.references(&["/spec/postBuild/substituteFrom/*", "/spec/valuesFrom/*"])
     }
 
-    fn references(&self, pointers: &[&str]) -> Vec<Reference> {
-        let reference = |node: Node<'_>| Reference {
+    fn references(&self, pointers: &[&str]) -> Vec<ObjectReference> {
+        let reference = |node: Node<'_>| ObjectReference {
             kind: text_at(node, "/kind"),
             namespace: node
                 .get("namespace")
@@ -211,7 +214,7 @@ impl Resources {
     }
 
     /// Finds an object. One without a namespace might be applied to any.
-    pub(super) fn find(&self, reference: &Reference) -> Option<&Resource> {
+    pub(super) fn find(&self, reference: &ObjectReference) -> Option<&Resource> {
         let named = self.named(reference).rev();
         let exact = named
             .clone()
@@ -226,7 +229,7 @@ impl Resources {
     /// The objects with the kind and name of a reference, in any namespace.
     pub(super) fn named<'s, 'r>(
         &'s self,
-        reference: &'r Reference,
+        reference: &'r ObjectReference,
     ) -> impl DoubleEndedIterator<Item = &'s Resource> + Clone + use<'s, 'r> {
         let named = self.by_name.get(&*reference.name).into_iter().flatten();
         named.filter(|one| *one.kind == reference.kind)

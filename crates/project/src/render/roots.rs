@@ -10,10 +10,10 @@ use seaworthy_yaml::{Node, Tree};
 
 use super::local_chart::charts_among;
 use super::shares::{
-    Account, Identity, Reserve, {self},
+    Identity, Reserve, StartBudget, {self},
 };
-use super::walk::Walk;
-use super::{Renderer, Rendering, Repositories, Resource, Unit, paths};
+use super::walk::GitOpsWalk;
+use super::{Renderer, Rendering, RenderingNode, Repositories, Resource, paths};
 
 /// A file of the project.
 #[derive(Debug)]
@@ -21,14 +21,14 @@ pub struct Candidate {
     /// Its path in the project.
     pub path: Arc<str>,
     /// The rendering that it starts if nothing else uses it; `None` for files such as patches and values.
-    pub start: Option<Start>,
+    pub start: Option<StartKind>,
     /// Its objects, if it has any of Flux or Argo CD.
     pub resources: Vec<Resource>,
 }
 
 /// The kinds of starting points.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Start {
+pub enum StartKind {
     /// A kustomization.
     Kustomization,
     /// Plain manifests of one directory.
@@ -41,13 +41,13 @@ pub enum Start {
 #[derive(Clone, Debug)]
 pub struct Root {
     /// Its kind.
-    pub start: Start,
+    pub start: StartKind,
     /// The kustomization file, or the manifests that have Flux or Argo CD objects. Never empty.
     pub files: Vec<Arc<str>>,
     /// The files that a kustomization lists, directly or through others. They are checked as written if it is not built.
     pub listed: BTreeSet<Arc<str>>,
     /// The renderings. There are none for a component.
-    pub units: Vec<Unit>,
+    pub units: Vec<RenderingNode>,
 }
 
 impl Root {
@@ -60,7 +60,7 @@ impl Root {
 
 /// The entries of a kustomization: manifests, and the files of other kustomizations.
 #[derive(Default)]
-struct Listing {
+struct ListedFiles {
     files: Vec<Arc<str>>,
     is_component: bool,
 }
@@ -143,8 +143,8 @@ impl Renderer<'_> {
                 seed.root.files.retain(|file| !consumers.contains_key(file));
                 !seed.root.files.is_empty()
             });
-            let grow = |seed: &Seed, account: &Account| {
-                let walk = Walk::new(self, account, &repositories, is_deployed);
+            let grow = |seed: &Seed, account: &StartBudget| {
+                let walk = GitOpsWalk::new(self, account, &repositories, is_deployed);
                 self.grow(seed, candidates, account, walk)
             };
             for root in reserve.render(&seeds, grow) {
@@ -189,7 +189,7 @@ impl Renderer<'_> {
                     .flatten()
                     .any(|&other| other != index && is_root[other])
             };
-            is_root[index] = root.start == Start::Chart || !root.files.iter().all(is_consumed);
+            is_root[index] = root.start == StartKind::Chart || !root.files.iter().all(is_consumed);
         }
         roots
             .into_iter()
@@ -201,7 +201,7 @@ impl Renderer<'_> {
     /// Renders each `Chart.yaml` and kustomization file by itself, without what it deploys. They have equal shares.
     pub fn each_alone(&self, files: &[&str]) -> Vec<Arc<Rendering>> {
         let mut reserve = Reserve::new(self.files);
-        let share = reserve.of_input() / files.len();
+        let share = reserve.for_input() / files.len();
         let starts: Vec<_> = files.iter().map(|file| (*file, share)).collect();
         reserve.render(&starts, |file, account| {
             let render = |budget: &Budget| match paths::split(file) {
@@ -209,7 +209,7 @@ impl Renderer<'_> {
                 (directory, _) => self.kustomization(directory, budget),
             };
             account
-                .pay(Identity::of_file(file), account.share, render)
+                .pay(Identity::for_file(file), account.share, render)
                 .0
         })
     }
@@ -234,16 +234,16 @@ impl Renderer<'_> {
         &self,
         seed: &Seed,
         candidates: &[Candidate],
-        account: &Account,
-        walk: Walk<'_>,
+        account: &StartBudget,
+        walk: GitOpsWalk<'_>,
     ) -> Root {
         let mut root = seed.root.clone();
         let directory = root.directory();
         root.units = match root.start {
             _ if !seed.is_wanted => Vec::new(),
-            Start::Chart => Vec::new(),
-            Start::Kustomization => {
-                let identity = Identity::of_file(&root.files[0]);
+            StartKind::Chart => Vec::new(),
+            StartKind::Kustomization => {
+                let identity = Identity::for_file(&root.files[0]);
                 let (rendering, left) = account.pay(identity, account.share, |budget| {
                     self.kustomization(directory, budget)
                 });
@@ -254,7 +254,7 @@ impl Renderer<'_> {
                 };
                 walk.run(Some(rendering), resources, left)
             }
-            Start::Manifests => {
+            StartKind::Manifests => {
                 let mut resources = seed.resources.clone();
                 resources.retain(|one| !one.deploys() || root.files.contains(&one.file));
                 if resources
@@ -278,7 +278,7 @@ impl Renderer<'_> {
     fn seeds(&self, candidates: &[Candidate]) -> Vec<Seed> {
         let kustomizations = candidates
             .par_iter()
-            .filter(|file| file.start == Some(Start::Kustomization));
+            .filter(|file| file.start == Some(StartKind::Kustomization));
         let listings: BTreeMap<_, _> = kustomizations
             .map(|file| (&file.path, self.listing(&file.path)))
             .collect();
@@ -320,7 +320,7 @@ impl Renderer<'_> {
                 .collect();
 
             let root = Root {
-                start: Start::Kustomization,
+                start: StartKind::Kustomization,
                 files: vec![file.clone()],
                 listed,
                 units: Vec::new(),
@@ -333,7 +333,7 @@ impl Renderer<'_> {
         }
         let mut directories: BTreeMap<_, Vec<&Candidate>> = BTreeMap::new();
         for file in candidates.iter().filter(|file| {
-            file.start == Some(Start::Manifests)
+            file.start == Some(StartKind::Manifests)
                 && !file.resources.is_empty()
                 && !reached.contains(&file.path)
         }) {
@@ -348,7 +348,7 @@ impl Renderer<'_> {
                 .filter(|file| file.resources.iter().any(Resource::deploys));
             let files = deploying.map(|file| file.path.clone()).collect();
             let root = Root {
-                start: Start::Manifests,
+                start: StartKind::Manifests,
                 files,
                 listed: BTreeSet::new(),
                 units: Vec::new(),
@@ -366,11 +366,11 @@ impl Renderer<'_> {
         seeds
     }
 
-    fn listing(&self, file: &str) -> Listing {
+    fn listing(&self, file: &str) -> ListedFiles {
         let text = self.text(file);
         let tree = Tree::from_yaml(&text);
         let Some(root) = tree.documents().find_map(|document| document.root()) else {
-            return Listing::default();
+            return ListedFiles::default();
         };
         let entries = [
             "resources",
@@ -383,7 +383,7 @@ impl Renderer<'_> {
         .filter_map(|field| root.get(field))
         .flat_map(Node::items);
         let listed = entries.filter_map(|entry| paths::join(paths::split(file).0, &entry.text()));
-        Listing {
+        ListedFiles {
             files: listed
                 .map(|path| {
                     paths::kustomization_in(self.files, &path)

@@ -34,7 +34,7 @@ pub(super) struct Identity {
 }
 
 /// The budget of one starting point.
-pub(super) struct Account {
+pub(super) struct StartBudget {
     pub(super) share: Amount,
     /// What single renderings got from the reserve.
     grants: BTreeMap<Identity, Amount>,
@@ -81,7 +81,7 @@ pub(super) fn by_file<'f>(
 
 impl Identity {
     /// The rendering of a kustomization, or of a chart with a values file.
-    pub(super) fn of_file(file: &str) -> Self {
+    pub(super) fn for_file(file: &str) -> Self {
         Self {
             file: file.into(),
             ..Self::default()
@@ -89,7 +89,7 @@ impl Identity {
     }
 }
 
-impl Account {
+impl StartBudget {
     /// Runs one rendering with its share and its grant. Returns the result, and the amount that is left.
     pub(super) fn pay<T>(
         &self,
@@ -118,7 +118,7 @@ impl<'f> Reserve<'f> {
     }
 
     /// The amount for all files that were read so far.
-    pub(super) fn of_input(&self) -> Amount {
+    pub(super) fn for_input(&self) -> Amount {
         MINIMUM + Amount::for_input(self.files.bytes_read())
     }
 
@@ -126,10 +126,10 @@ impl<'f> Reserve<'f> {
     pub(super) fn render<S: Sync, T: Send>(
         &mut self,
         starts: &[(S, Amount)],
-        render: impl Fn(&S, &Account) -> T + Sync,
+        render: impl Fn(&S, &StartBudget) -> T + Sync,
     ) -> Vec<T> {
         let first = |(start, share): &(S, Amount)| {
-            let account = Account {
+            let account = StartBudget {
                 share: *share,
                 grants: BTreeMap::new(),
                 bill: Mutex::default(),
@@ -156,7 +156,7 @@ impl<'f> Reserve<'f> {
     }
 
     /// Divides half of the reserve among the renderings that ran out. Returns for each account whether it got anything.
-    fn grant(&self, accounts: &mut [Account]) -> Vec<bool> {
+    fn grant(&self, accounts: &mut [StartBudget]) -> Vec<bool> {
         let mut has_grant = vec![false; accounts.len()];
         let exhausted = accounts.iter().enumerate().flat_map(|(index, account)| {
             let own = lock(&account.bill).exhausted.clone();
@@ -167,7 +167,7 @@ impl<'f> Reserve<'f> {
         if exhausted.is_empty() {
             return has_grant;
         }
-        let half = self.of_input() - self.spent / 2;
+        let half = self.for_input() - self.spent / 2;
         let parts = by_file(
             half,
             exhausted.iter().map(|(_, identity, _)| &*identity.file),

@@ -1,7 +1,7 @@
 //! Operations on values that Flux and Argo CD have in common.
 
 use seaworthy_base::span::OriginId;
-use seaworthy_kustomize::{Builder, Entry, Options, Value};
+use seaworthy_kustomize::{BuildOptions, Builder, MappingEntry, Value};
 use seaworthy_yaml::Tree;
 
 use super::job::Job;
@@ -68,7 +68,7 @@ pub(super) fn parse(job: &Job<'_>, text: &str, origin: OriginId) -> Option<Value
     let Some(root) = tree.documents().find_map(|document| document.root()) else {
         return Some(Value::plain("null", origin));
     };
-    let mut value = Builder::new(job.files, Options::default())
+    let mut value = Builder::new(job.files, BuildOptions::default())
         .within(job.budget)
         .import_node(root, "")
         .ok()?;
@@ -98,7 +98,7 @@ pub(super) fn replace_strings<E>(
         *value = replace(value)?;
         return Ok(());
     }
-    for Entry { key, origin, value } in value.entries_mut() {
+    for MappingEntry { key, origin, value } in value.entries_mut() {
         if key.contains(marker) {
             *key = replace(&Value::string(key.clone(), *origin))?.text().into();
         }

@@ -8,7 +8,7 @@ use rayon::prelude::*;
 use seaworthy_base::budget::Amount;
 
 use super::shares::{
-    Account, Identity, {self},
+    Identity, StartBudget, {self},
 };
 use super::{Renderer, Rendering, Repositories, Resource, Resources, paths};
 
@@ -18,7 +18,7 @@ const MAX_UNITS: usize = 10_000;
 
 /// A rendering, and how it gets into a cluster.
 #[derive(Clone, Debug)]
-pub struct Unit {
+pub struct RenderingNode {
     /// The objects.
     pub rendering: Arc<Rendering>,
     /// The Flux or Argo CD object that deploys it.
@@ -38,28 +38,28 @@ struct Pending {
 }
 
 /// The result of rendering a [`Pending`] object.
-struct Rendered {
+struct PendingResult {
     rendering: Arc<Rendering>,
     resources: Vec<Resource>,
     /// The budget for what `resources` deploy.
     left: Amount,
 }
 
-pub(super) struct Walk<'a> {
+pub(super) struct GitOpsWalk<'a> {
     renderer: &'a Renderer<'a>,
-    account: &'a Account,
+    account: &'a StartBudget,
     repositories: Cow<'a, Repositories>,
     cluster: Resources,
-    units: Vec<Unit>,
+    units: Vec<RenderingNode>,
     pending: Vec<Pending>,
     /// Each object that was found.
     seen: BTreeSet<Identity>,
 }
 
-impl<'a> Walk<'a> {
+impl<'a> GitOpsWalk<'a> {
     pub(super) fn new(
         renderer: &'a Renderer<'a>,
-        account: &'a Account,
+        account: &'a StartBudget,
         repositories: &'a Repositories,
         is_detached: bool,
     ) -> Self {
@@ -82,7 +82,7 @@ impl<'a> Walk<'a> {
         first: Option<Arc<Rendering>>,
         mut resources: Vec<Resource>,
         budget: Amount,
-    ) -> Vec<Unit> {
+    ) -> Vec<RenderingNode> {
         for resource in &resources {
             self.register(resource);
         }
@@ -93,7 +93,7 @@ impl<'a> Walk<'a> {
             consumed.is_empty() || !first.inputs.iter().all(|file| consumed.contains(file))
         });
         let parent = first.is_some().then_some(self.units.len());
-        self.units.extend(first.map(|rendering| Unit {
+        self.units.extend(first.map(|rendering| RenderingNode {
             rendering,
             owner: None,
             parent: None,
@@ -168,21 +168,21 @@ impl<'a> Walk<'a> {
         )
     }
 
-    fn render(&self, next: &Pending) -> Rendered {
+    fn render(&self, next: &Pending) -> PendingResult {
         let identity = self.identity(&next.resource, next.parent);
         let (rendering, left) = self.account.pay(identity, next.share, |budget| {
             self.renderer
                 .resource(&next.resource, &self.cluster, &self.repositories, budget)
         });
-        Rendered {
+        PendingResult {
             resources: Resource::in_rendering(&rendering),
             rendering,
             left,
         }
     }
 
-    fn add(&mut self, owner: Pending, rendered: Rendered) {
-        let Rendered {
+    fn add(&mut self, owner: Pending, rendered: PendingResult) {
+        let PendingResult {
             mut rendering,
             mut resources,
             left,
@@ -196,7 +196,7 @@ impl<'a> Walk<'a> {
             .resource
             .destination()
             .or_else(|| self.destination(owner.parent));
-        self.units.push(Unit {
+        self.units.push(RenderingNode {
             rendering,
             owner: Some(owner.resource),
             parent: owner.parent,

@@ -5,34 +5,34 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use super::SourceKind;
-use super::files::Files;
+use super::files::Storage;
 use super::path::has_extension;
 use super::walk::FoundFile;
 
 /// The charts of a run.
 #[derive(Debug, Default)]
-pub(super) struct Charts {
-    files: Files,
+pub(super) struct ChartDirectories {
+    files: Storage,
     /// Whether a directory is a chart.
     known: HashMap<PathBuf, bool>,
     /// The role of each directory in a chart.
-    parts: HashMap<Arc<Path>, Option<Part>>,
+    parts: HashMap<Arc<Path>, Option<ChartDirectoryRole>>,
     /// The charts to render. A subchart is rendered with its parent.
     pub(super) found: BTreeSet<PathBuf>,
 }
 
 /// The role of a directory in a chart. The chart includes the subcharts under its `charts/`.
 #[derive(Clone, Debug)]
-enum Part {
+enum ChartDirectoryRole {
     /// `templates/` or a directory below: Helm renders every file.
     Templates(PathBuf),
     /// Any other but `crds/`: data, which templates may read and render.
     Files(PathBuf),
 }
 
-impl Charts {
+impl ChartDirectories {
     /// Starts without any charts.
-    pub(super) fn of(files: &Files) -> Self {
+    pub(super) fn of(files: &Storage) -> Self {
         Self {
             files: files.clone(),
             ..Self::default()
@@ -64,8 +64,8 @@ impl Charts {
         };
         let is_archive = found.path.extension().is_some_and(|end| end == "tgz");
         let (chart, is_template) = match part {
-            Some(Part::Templates(chart)) => (chart, true),
-            Some(Part::Files(chart)) => (
+            Some(ChartDirectoryRole::Templates(chart)) => (chart, true),
+            Some(ChartDirectoryRole::Files(chart)) => (
                 chart,
                 is_archive || self.kind_of(found).is_none() && self.is_template(found),
             ),
@@ -97,20 +97,20 @@ impl Charts {
         above.any(|crds| crds.parent().is_some_and(|chart| self.is_chart(chart)))
     }
 
-    fn part(&mut self, directory: &Path) -> Option<Part> {
+    fn part(&mut self, directory: &Path) -> Option<ChartDirectoryRole> {
         let above: Vec<&Path> = directory.ancestors().collect();
         let templates = above.iter().rev().find_map(|directory| {
             let parent = directory.parent()?;
             (directory.ends_with("templates") && self.is_chart(parent)).then_some(parent)
         });
         if let Some(chart) = templates {
-            return Some(Part::Templates(self.rendered_with(chart)));
+            return Some(ChartDirectoryRole::Templates(self.rendered_with(chart)));
         }
         let is_known =
             |directory: &&&Path| self.known.get(**directory).copied().unwrap_or_default();
         let chart = above.iter().find(is_known)?;
         let is_crds = directory.starts_with(chart.join("crds"));
-        (!is_crds).then(|| Part::Files(self.rendered_with(chart)))
+        (!is_crds).then(|| ChartDirectoryRole::Files(self.rendered_with(chart)))
     }
 
     /// The outermost chart of which this one is a dependency, or itself.

@@ -8,9 +8,9 @@ use std::sync::Arc;
 use seaworthy_base::finding::Outcome;
 use seaworthy_base::span::SourceId;
 
-use super::chart::Charts;
+use super::chart::ChartDirectories;
 use super::exclude::Excludes;
-use super::files::Files;
+use super::files::Storage;
 use super::git_snapshot::GitSnapshot;
 use super::gitignore::repository;
 use super::kustomization::{Kustomizations, is_kustomization};
@@ -18,7 +18,7 @@ use super::path::{directory_of, shown};
 use super::project::Project;
 use super::read::OsText;
 use super::scripts::Scripts;
-use super::walk::{FoundFile, RequestedPath, Walk};
+use super::walk::{DirectoryWalk, FoundFile, RequestedPath};
 use super::{
     Buffers, CONFIGURATION, Directory, Discovery, Medium, STDIN, Skipped, Source, SourceKind,
     Unlisted,
@@ -74,7 +74,7 @@ pub fn discover_in(
     buffers: &Buffers,
 ) -> Result<Discovery, DiscoveryError> {
     let context = SearchContext {
-        files: Files::Disk(buffers.clone()),
+        files: Storage::Disk(buffers.clone()),
         ..SearchContext::now(excludes)
     };
     context.around(projects, paths, stdin_filename)
@@ -93,7 +93,7 @@ pub fn discover_tracked(
     buffers: &Buffers,
 ) -> Result<Discovery, DiscoveryError> {
     let context = SearchContext {
-        files: Files::Disk(buffers.clone()),
+        files: Storage::Disk(buffers.clone()),
         tracked: Some(past),
         excludes,
     };
@@ -112,7 +112,7 @@ pub fn discover_snapshot(
     past: &Arc<GitSnapshot>,
 ) -> Result<Discovery, DiscoveryError> {
     let context = SearchContext {
-        files: Files::GitSnapshot(past.clone()),
+        files: Storage::GitSnapshot(past.clone()),
         ..SearchContext::now(excludes)
     };
     let there = paths.iter().filter(|path| context.files.is_there(path));
@@ -122,7 +122,7 @@ pub fn discover_snapshot(
 
 /// The settings of a search.
 struct SearchContext<'a> {
-    files: Files,
+    files: Storage,
     /// If set, only the files that Git tracks are found.
     tracked: Option<&'a GitSnapshot>,
     excludes: &'a Excludes,
@@ -132,7 +132,7 @@ impl<'a> SearchContext<'a> {
     /// Searches the disk.
     fn now(excludes: &'a Excludes) -> Self {
         Self {
-            files: Files::default(),
+            files: Storage::default(),
             tracked: None,
             excludes,
         }
@@ -221,7 +221,7 @@ impl Search {
             .iter()
             .cloned()
             .partition(|path| path.as_os_str() == "-");
-        let mut walk = Walk::new(context.excludes, &context.files);
+        let mut walk = DirectoryWalk::new(context.excludes, &context.files);
         walk.named(&named)?;
         walk.follow_links();
         let stdin =
@@ -237,7 +237,7 @@ impl Search {
             for found in found.extract_if(.., |found| !past.tracks(&found.identity)) {
                 skipped.push(Skipped {
                     path: shown(&found.path).into(),
-                    outcome: Outcome::Nothing,
+                    outcome: Outcome::Empty,
                     reason: "not tracked by Git, so it will not be committed".to_owned(),
                 });
                 untracked.insert(found.identity);
@@ -300,7 +300,11 @@ impl Search {
 }
 
 /// Describes standard input as a file.
-fn standard_input(walk: &mut Walk<'_>, filename: Option<&Path>, files: &Files) -> FoundFile {
+fn standard_input(
+    walk: &mut DirectoryWalk<'_>,
+    filename: Option<&Path>,
+    files: &Storage,
+) -> FoundFile {
     match filename {
         Some(name) => walk.file(RequestedPath::new(name, files)),
         None => FoundFile {
@@ -327,14 +331,14 @@ fn distinct(mut found: Vec<FoundFile>) -> Vec<FoundFile> {
 
 /// The charts and kustomizations, which decide the kinds of other files.
 struct ProjectContext {
-    charts: Charts,
+    charts: ChartDirectories,
     kustomizations: Kustomizations,
 }
 
 impl ProjectContext {
     /// Reads those that were found, and those above the requested paths.
-    fn of(found: &[FoundFile], contexts: &BTreeSet<PathBuf>, files: &Files) -> Self {
-        let mut charts = Charts::of(files);
+    fn of(found: &[FoundFile], contexts: &BTreeSet<PathBuf>, files: &Storage) -> Self {
+        let mut charts = ChartDirectories::of(files);
         let mut kustomizations = Kustomizations::of(files);
         for found in found {
             charts.add(found);

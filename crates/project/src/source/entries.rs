@@ -8,32 +8,32 @@ use std::vec;
 use seaworthy_base::files::ReadError;
 use walkdir::WalkDir;
 
-use super::files::Files;
+use super::files::Storage;
 use super::git_snapshot::{
-    GitSnapshot, Target, {self},
+    GitSnapshot, ResolvedPath, {self},
 };
 use super::{Buffers, resolved};
 
 /// An entry of a directory.
 #[derive(Debug)]
-pub(super) struct Entry {
+pub(super) struct DirectoryEntry {
     /// Its path, beginning with that of the listed directory.
     pub(super) path: PathBuf,
     /// Its depth below the listed directory.
     pub(super) depth: usize,
-    pub(super) kind: Kind,
+    pub(super) kind: EntryKind,
 }
 
 /// The type of an entry, without following links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum EntryKind {
     Directory,
     Link,
     /// A regular or special file.
     File,
 }
 
-impl Entry {
+impl DirectoryEntry {
     /// The last name of its path.
     pub(super) fn name(&self) -> &OsStr {
         self.path.file_name().unwrap_or_default()
@@ -41,16 +41,18 @@ impl Entry {
 }
 
 /// The entries below a directory.
-pub(super) enum Entries {
+pub(super) enum DirectoryEntries {
     Disk(DiskEntries),
     GitSnapshot(SnapshotEntries),
 }
 
-impl Entries {
-    pub(super) fn below(directory: &Path, files: &Files) -> Self {
+impl DirectoryEntries {
+    pub(super) fn below(directory: &Path, files: &Storage) -> Self {
         match files {
-            Files::Disk(buffers) => Self::Disk(DiskEntries::below(directory, buffers)),
-            Files::GitSnapshot(past) => Self::GitSnapshot(SnapshotEntries::below(directory, past)),
+            Storage::Disk(buffers) => Self::Disk(DiskEntries::below(directory, buffers)),
+            Storage::GitSnapshot(past) => {
+                Self::GitSnapshot(SnapshotEntries::below(directory, past))
+            }
         }
     }
 
@@ -66,8 +68,8 @@ impl Entries {
     }
 }
 
-impl Iterator for Entries {
-    type Item = Result<Entry, Unlistable>;
+impl Iterator for DirectoryEntries {
+    type Item = Result<DirectoryEntry, Unlistable>;
 
     fn next(&mut self) -> Option<Self::Item> {
         match self {
@@ -82,7 +84,7 @@ pub(super) struct DiskEntries {
     walk: walkdir::IntoIter,
     new_files: Vec<PathBuf>,
     /// The new files of the directory that came last.
-    unsaved: Vec<Entry>,
+    unsaved: Vec<DirectoryEntry>,
 }
 
 impl DiskEntries {
@@ -100,14 +102,14 @@ impl DiskEntries {
         let files = self.new_files.iter();
         let inside = files.filter(|file| file.parent() == Some(&resolved(directory)));
         let names = inside.filter_map(|file| file.file_name());
-        self.unsaved.extend(names.map(|name| Entry {
+        self.unsaved.extend(names.map(|name| DirectoryEntry {
             path: directory.join(name),
             depth: depth + 1,
-            kind: Kind::File,
+            kind: EntryKind::File,
         }));
     }
 
-    fn next(&mut self) -> Option<Result<Entry, Unlistable>> {
+    fn next(&mut self) -> Option<Result<DirectoryEntry, Unlistable>> {
         if let Some(entry) = self.unsaved.pop() {
             return Some(Ok(entry));
         }
@@ -115,21 +117,21 @@ impl DiskEntries {
             Ok(entry) => on_disk(entry),
             Err(error) => return Some(Err(Unlistable::new(&error))),
         };
-        if entry.kind == Kind::Directory {
+        if entry.kind == EntryKind::Directory {
             self.enter(&entry.path, entry.depth);
         }
         Some(Ok(entry))
     }
 }
 
-fn on_disk(entry: walkdir::DirEntry) -> Entry {
+fn on_disk(entry: walkdir::DirEntry) -> DirectoryEntry {
     let kind = match entry.file_type() {
-        kind if kind.is_dir() => Kind::Directory,
-        kind if kind.is_symlink() => Kind::Link,
-        _ => Kind::File,
+        kind if kind.is_dir() => EntryKind::Directory,
+        kind if kind.is_symlink() => EntryKind::Link,
+        _ => EntryKind::File,
     };
     let depth = entry.depth();
-    Entry {
+    DirectoryEntry {
         path: entry.into_path(),
         depth,
         kind,
@@ -175,11 +177,13 @@ impl SnapshotEntries {
     fn below(directory: &Path, past: &Arc<GitSnapshot>) -> Self {
         let found = past.find(directory).ok();
         let entered = found.and_then(|target| match target {
-            Target::Tracked(place, git_snapshot::Entry::Directory(names)) => Some(OpenDirectory {
-                path: directory.to_owned(),
-                place,
-                names: names.clone().into_iter(),
-            }),
+            ResolvedPath::Tracked(place, git_snapshot::SnapshotEntry::Directory(names)) => {
+                Some(OpenDirectory {
+                    path: directory.to_owned(),
+                    place,
+                    names: names.clone().into_iter(),
+                })
+            }
             _ => None,
         });
         Self {
@@ -191,9 +195,9 @@ impl SnapshotEntries {
 }
 
 impl Iterator for SnapshotEntries {
-    type Item = Entry;
+    type Item = DirectoryEntry;
 
-    fn next(&mut self) -> Option<Entry> {
+    fn next(&mut self) -> Option<DirectoryEntry> {
         self.open.extend(self.entered.take());
         loop {
             let depth = self.open.len();
@@ -204,19 +208,19 @@ impl Iterator for SnapshotEntries {
             };
             let (path, place) = (open.path.join(&name), open.place.join(&name));
             let kind = match self.past.entry(&place) {
-                Some(git_snapshot::Entry::Directory(names)) => {
+                Some(git_snapshot::SnapshotEntry::Directory(names)) => {
                     self.entered = Some(OpenDirectory {
                         path: path.clone(),
                         place,
                         names: names.clone().into_iter(),
                     });
-                    Kind::Directory
+                    EntryKind::Directory
                 }
-                Some(git_snapshot::Entry::Link(..)) => Kind::Link,
-                Some(git_snapshot::Entry::File(..)) => Kind::File,
+                Some(git_snapshot::SnapshotEntry::Link(..)) => EntryKind::Link,
+                Some(git_snapshot::SnapshotEntry::File(..)) => EntryKind::File,
                 None => continue,
             };
-            return Some(Entry { path, depth, kind });
+            return Some(DirectoryEntry { path, depth, kind });
         }
     }
 }

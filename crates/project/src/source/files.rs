@@ -6,26 +6,26 @@ use std::{fs, io};
 
 use seaworthy_base::files::{ReadError, decode};
 
-use super::git_snapshot::{Entry, GitSnapshot, Target};
+use super::git_snapshot::{GitSnapshot, ResolvedPath, SnapshotEntry};
 use super::read::{MAX_BYTES, MAX_SMALL, file_bytes, read_small, too_large};
 use super::{Buffers, Medium};
 
 /// The storage that a run reads its files from.
 #[derive(Clone, Debug)]
-pub(super) enum Files {
+pub(super) enum Storage {
     /// On disk, except for unsaved texts.
     Disk(Buffers),
     /// In a commit.
     GitSnapshot(Arc<GitSnapshot>),
 }
 
-impl Default for Files {
+impl Default for Storage {
     fn default() -> Self {
         Self::Disk(Buffers::default())
     }
 }
 
-impl Files {
+impl Storage {
     /// The path with its links resolved.
     pub(super) fn canonicalize(&self, path: &Path) -> io::Result<PathBuf> {
         match self {
@@ -36,7 +36,7 @@ impl Files {
                     .ok_or(error)
             }),
             Self::GitSnapshot(past) => match past.find(path)? {
-                Target::Tracked(path, _) | Target::Outside(path) => Ok(path),
+                ResolvedPath::Tracked(path, _) | ResolvedPath::Outside(path) => Ok(path),
             },
         }
     }
@@ -48,8 +48,8 @@ impl Files {
                 .map(|metadata| metadata.is_dir())
                 .or_else(|error| buffers.get(path).map(|_| false).ok_or(error)),
             Self::GitSnapshot(past) => match past.find(path)? {
-                Target::Tracked(_, entry) => Ok(matches!(entry, Entry::Directory(_))),
-                Target::Outside(path) => Self::default().is_directory(&path),
+                ResolvedPath::Tracked(_, entry) => Ok(matches!(entry, SnapshotEntry::Directory(_))),
+                ResolvedPath::Outside(path) => Self::default().is_directory(&path),
             },
         }
     }
@@ -59,8 +59,8 @@ impl Files {
         match self {
             Self::Disk(buffers) => path.is_file() || buffers.get(path).is_some(),
             Self::GitSnapshot(past) => match past.find(path) {
-                Ok(Target::Tracked(_, entry)) => matches!(entry, Entry::File(..)),
-                Ok(Target::Outside(path)) => path.is_file(),
+                Ok(ResolvedPath::Tracked(_, entry)) => matches!(entry, SnapshotEntry::File(..)),
+                Ok(ResolvedPath::Outside(path)) => path.is_file(),
                 Err(_) => false,
             },
         }
@@ -80,7 +80,7 @@ impl Files {
     pub(super) fn is_link(&self, path: &Path) -> bool {
         match self {
             Self::GitSnapshot(past) if past.entry(path).is_some() => {
-                matches!(past.entry(path), Some(Entry::Link(..)))
+                matches!(past.entry(path), Some(SnapshotEntry::Link(..)))
             }
             _ => fs::symlink_metadata(path).is_ok_and(|metadata| metadata.is_symlink()),
         }
@@ -112,12 +112,12 @@ impl Files {
                 .map(Vec::from)
                 .or_else(|| read_small(path)),
             Self::GitSnapshot(past) => match past.find(path).ok()? {
-                Target::Tracked(path, Entry::File(repository, id)) => {
+                ResolvedPath::Tracked(path, SnapshotEntry::File(repository, id)) => {
                     let bytes = past.content(*repository, *id, &path).ok()?;
                     (bytes.len() as u64 <= MAX_SMALL).then_some(bytes)
                 }
-                Target::Tracked(..) => None,
-                Target::Outside(path) => read_small(&path),
+                ResolvedPath::Tracked(..) => None,
+                ResolvedPath::Outside(path) => read_small(&path),
             },
         }
     }
@@ -139,7 +139,7 @@ pub(super) fn read_committed(past: &GitSnapshot, path: &Path) -> Result<String, 
 fn committed_bytes(past: &GitSnapshot, path: &Path) -> Result<Vec<u8>, ReadError> {
     let found = past.find(path);
     match found.map_err(|error| super::read::machine_error("cannot be opened", &error))? {
-        Target::Tracked(path, Entry::File(repository, id)) => {
+        ResolvedPath::Tracked(path, SnapshotEntry::File(repository, id)) => {
             let bytes = past.content(*repository, *id, &path);
             let bytes = bytes.map_err(|error| ReadError::input(error.message).help(error.help))?;
             if bytes.len() as u64 > MAX_BYTES {
@@ -147,7 +147,7 @@ fn committed_bytes(past: &GitSnapshot, path: &Path) -> Result<Vec<u8>, ReadError
             }
             Ok(bytes)
         }
-        Target::Tracked(..) => Err(ReadError::input("is a directory, not a regular file")),
-        Target::Outside(path) => file_bytes(&path),
+        ResolvedPath::Tracked(..) => Err(ReadError::input("is a directory, not a regular file")),
+        ResolvedPath::Outside(path) => file_bytes(&path),
     }
 }

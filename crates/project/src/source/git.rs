@@ -32,9 +32,9 @@ impl GitError {
 
 /// An object of a repository, by its hash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Id(ObjectId);
+pub(super) struct GitObjectId(ObjectId);
 
-impl fmt::Display for Id {
+impl fmt::Display for GitObjectId {
     /// Its first letters, as Git shows them.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.to_hex_with_len(8).fmt(f)
@@ -44,10 +44,10 @@ impl fmt::Display for Id {
 /// An entry of a tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum TreeEntry {
-    File(Id),
-    Link(Id),
+    File(GitObjectId),
+    Link(GitObjectId),
     /// A commit of another repository.
-    Submodule(Id),
+    Submodule(GitObjectId),
 }
 
 /// A repository with a work tree.
@@ -87,7 +87,7 @@ impl Git {
     }
 
     /// Resolves a revision; `None` for `HEAD` before the first commit.
-    pub(super) fn commit(&self, word: &str) -> Result<Option<Id>, GitError> {
+    pub(super) fn commit(&self, word: &str) -> Result<Option<GitObjectId>, GitError> {
         let repository = self.store.to_thread_local();
         let is_head = matches!(word, "HEAD" | "@");
         if is_head && repository.head().is_ok_and(|head| head.is_unborn()) {
@@ -96,17 +96,21 @@ impl Git {
         let spec = format!("{word}^{{commit}}");
         let found = repository.rev_parse_single(&*spec);
         let found = found.map_err(|_| unknown(&repository, word))?;
-        Ok(Some(Id(found.detach())))
+        Ok(Some(GitObjectId(found.detach())))
     }
 
     /// The merge base of two revisions.
-    pub(super) fn merge_base(&self, word: &str, later: &str) -> Result<Option<Id>, GitError> {
+    pub(super) fn merge_base(
+        &self,
+        word: &str,
+        later: &str,
+    ) -> Result<Option<GitObjectId>, GitError> {
         let (Some(other), Some(head)) = (self.commit(word)?, self.commit(later)?) else {
             return Ok(None);
         };
         let repository = self.store.to_thread_local();
         match repository.merge_base(other.0, head.0) {
-            Ok(Some(base)) => Ok(Some(Id(base.detach()))),
+            Ok(Some(base)) => Ok(Some(GitObjectId(base.detach()))),
             Ok(None) | Err(_) if is_shallow(&repository) => Err(GitError::new(
                 format!(
                     "the merge base of `{word}` and `{later}` is missing: the clone is shallow"
@@ -125,7 +129,7 @@ impl Git {
     }
 
     /// Whether the commit is here.
-    pub(super) fn has(&self, commit: Id) -> bool {
+    pub(super) fn has(&self, commit: GitObjectId) -> bool {
         let repository = self.store.to_thread_local();
         repository.find_commit(commit.0).is_ok()
     }
@@ -133,7 +137,7 @@ impl Git {
     /// Tells of all that a commit holds, by its path below the root.
     pub(super) fn list(
         &self,
-        commit: Id,
+        commit: GitObjectId,
         visit: &mut dyn FnMut(PathBuf, TreeEntry),
     ) -> Result<(), GitError> {
         let repository = self.store.to_thread_local();
@@ -161,7 +165,7 @@ impl Git {
                     })?;
                 let entry = entry.map_err(incomplete)?;
                 let path = directory.join(name_of(entry.filename()));
-                let id = Id(entry.object_id());
+                let id = GitObjectId(entry.object_id());
                 match entry.kind() {
                     EntryKind::Tree => pending.push((path, id.0)),
                     EntryKind::Commit => visit(path, TreeEntry::Submodule(id)),
@@ -176,7 +180,7 @@ impl Git {
     }
 
     /// The content of a file or link. A Git LFS pointer is resolved.
-    pub(super) fn content(&self, id: Id) -> Result<Vec<u8>, GitError> {
+    pub(super) fn content(&self, id: GitObjectId) -> Result<Vec<u8>, GitError> {
         let repository = self.store.to_thread_local();
         let blob = repository.find_blob(id.0).map_err(|_| {
             let message = format!("object {id} is missing: the clone is partial");
@@ -229,7 +233,7 @@ impl Git {
     }
 
     /// Whether a file has the content of an object. If the index is up to date for it, it is not read.
-    pub(super) fn is_same(&self, path: &Path, id: Id) -> bool {
+    pub(super) fn is_same(&self, path: &Path, id: GitObjectId) -> bool {
         let file = self.root.join(path);
         self.has_seen(path, &file, id)
             || fs::read(&file).is_ok_and(|content| {
@@ -238,7 +242,7 @@ impl Git {
             })
     }
 
-    fn has_seen(&self, path: &Path, file: &Path, id: Id) -> bool {
+    fn has_seen(&self, path: &Path, file: &Path, id: GitObjectId) -> bool {
         let options = gix::index::entry::stat::Options::default();
         let entry = self.index.entry_by_path(git_path(path).as_ref());
         let Some(entry) = entry.filter(|entry| entry.id == id.0) else {

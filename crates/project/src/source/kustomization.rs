@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use seaworthy_base::finding::Outcome;
 use seaworthy_yaml::{Node, Tree};
 
-use super::files::Files;
+use super::files::Storage;
 use super::path::{has_extension, lexical, shown};
 use super::walk::FoundFile;
 use super::{Skipped, SourceKind};
@@ -20,15 +20,15 @@ const GROUP: &str = "kustomize.config.k8s.io/";
 /// The kustomizations of a run.
 #[derive(Debug, Default)]
 pub(super) struct Kustomizations {
-    files: Files,
+    files: Storage,
     /// The files and directories that they refer to, with links resolved.
-    referenced: HashMap<PathBuf, Role>,
+    referenced: HashMap<PathBuf, KustomizationFileRole>,
     directories: HashSet<PathBuf>,
 }
 
 /// The role of a file in a kustomization. If it has several roles, the last one here applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Role {
+enum KustomizationFileRole {
     /// The content of a ConfigMap or Secret.
     Data,
     /// A patch, or configuration of kustomize itself.
@@ -46,7 +46,7 @@ pub fn is_kustomization(path: &Path) -> bool {
 }
 
 impl Kustomizations {
-    pub(super) fn of(files: &Files) -> Self {
+    pub(super) fn of(files: &Storage) -> Self {
         Self {
             files: files.clone(),
             ..Self::default()
@@ -78,15 +78,15 @@ impl Kustomizations {
                 .then_some(Ok(SourceKind::Kustomization));
         }
         match self.referenced.get(&found.identity) {
-            Some(Role::Data) => Some(Err(Skipped {
+            Some(KustomizationFileRole::Data) => Some(Err(Skipped {
                 path: shown(&found.path).into(),
-                outcome: Outcome::Nothing,
+                outcome: Outcome::Empty,
                 reason: "is the content of a ConfigMap or Secret that kustomize generates"
                     .to_owned(),
             })),
-            Some(Role::Patch) => Some(Ok(SourceKind::Patch)),
-            Some(Role::Values) => Some(Ok(SourceKind::Values)),
-            Some(Role::Resource) | None => None,
+            Some(KustomizationFileRole::Patch) => Some(Ok(SourceKind::Patch)),
+            Some(KustomizationFileRole::Values) => Some(Ok(SourceKind::Values)),
+            Some(KustomizationFileRole::Resource) | None => None,
         }
     }
 
@@ -112,7 +112,7 @@ impl Kustomizations {
         for (role, path) in root.entries().flat_map(references) {
             let mut path = lexical(&directory.join(path));
             // Resources are many, and their role changes nothing.
-            if role != Role::Resource && self.files.is_link(&path) {
+            if role != KustomizationFileRole::Resource && self.files.is_link(&path) {
                 path = self.files.canonicalize(&path).unwrap_or(path);
             }
             let known = self.referenced.entry(path).or_insert(role);
@@ -123,7 +123,7 @@ impl Kustomizations {
 }
 
 /// The paths in a field of a kustomization. As in Go's JSON, the case of its name does not matter.
-fn references<'t>(field: Node<'t>) -> Vec<(Role, String)> {
+fn references<'t>(field: Node<'t>) -> Vec<(KustomizationFileRole, String)> {
     let under = |keys: &[&str]| -> Vec<Node<'t>> {
         let values = field
             .items()
@@ -134,7 +134,9 @@ fn references<'t>(field: Node<'t>) -> Vec<(Role, String)> {
     };
     let name = field.key_text().unwrap_or_default().to_ascii_lowercase();
     let (role, nodes) = match &*name {
-        "resources" | "bases" | "components" => (Role::Resource, field.items().collect()),
+        "resources" | "bases" | "components" => {
+            (KustomizationFileRole::Resource, field.items().collect())
+        }
         "patches"
         | "patchesjson6902"
         | "patchesstrategicmerge"
@@ -144,16 +146,22 @@ fn references<'t>(field: Node<'t>) -> Vec<(Role, String)> {
         | "generators"
         | "transformers"
         | "validators" => (
-            Role::Patch,
+            KustomizationFileRole::Patch,
             field
                 .items()
                 .map(|item| item.get("path").unwrap_or(item))
                 .collect(),
         ),
-        "openapi" => (Role::Patch, field.get("path").into_iter().collect()),
-        "configmapgenerator" | "secretgenerator" => (Role::Data, under(&["files", "envs", "env"])),
+        "openapi" => (
+            KustomizationFileRole::Patch,
+            field.get("path").into_iter().collect(),
+        ),
+        "configmapgenerator" | "secretgenerator" => (
+            KustomizationFileRole::Data,
+            under(&["files", "envs", "env"]),
+        ),
         "helmcharts" => (
-            Role::Values,
+            KustomizationFileRole::Values,
             under(&["valuesFile", "additionalValuesFiles"]),
         ),
         _ => return Vec::new(),
@@ -165,13 +173,20 @@ fn references<'t>(field: Node<'t>) -> Vec<(Role, String)> {
     let reference = |text: std::borrow::Cow<'_, str>| {
         let (key, path) = text
             .split_once('=')
-            .filter(|_| role == Role::Data)
+            .filter(|_| role == KustomizationFileRole::Data)
             .unwrap_or((text.rsplit('/').next().unwrap_or_default(), &text));
         // Flux passes such keys to charts.
         let is_values = name == "configmapgenerator"
             && key.contains("values")
             && has_extension(key, &["yaml", "yml"]);
-        (if is_values { Role::Values } else { role }, path.to_owned())
+        (
+            if is_values {
+                KustomizationFileRole::Values
+            } else {
+                role
+            },
+            path.to_owned(),
+        )
     };
     texts.map(reference).collect()
 }

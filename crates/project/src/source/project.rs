@@ -8,8 +8,8 @@ use std::{env, io};
 use seaworthy_base::files::{ProjectFiles, ReadError};
 
 use super::boundary::{is_inside, project_root};
-use super::entries::{Entries, Kind};
-use super::files::Files;
+use super::entries::{DirectoryEntries, EntryKind};
+use super::files::Storage;
 use super::gitignore::{
     GIT, IgnoredFiles, {self},
 };
@@ -21,7 +21,7 @@ pub(super) const DOWNLOADS: &str = ".seaworthy/charts";
 /// The files that a run can read: those in the repositories of the paths on the command line. Each is read once.
 #[derive(Debug, Default)]
 pub struct Project {
-    files: Files,
+    files: Storage,
     /// The directory that contains all of `boundaries`. Paths in the project are relative to it.
     root: PathBuf,
     boundaries: BTreeSet<PathBuf>,
@@ -51,7 +51,11 @@ impl Project {
     pub fn around(path: &Path) -> Self {
         Self {
             reads_ignored: true,
-            ..Self::new(&[path.to_owned()], &Files::default(), &Excludes::default())
+            ..Self::new(
+                &[path.to_owned()],
+                &Storage::default(),
+                &Excludes::default(),
+            )
         }
     }
 
@@ -67,7 +71,7 @@ impl Project {
         }
     }
 
-    pub(super) fn new(paths: &[PathBuf], files: &Files, excludes: &Excludes) -> Self {
+    pub(super) fn new(paths: &[PathBuf], files: &Storage, excludes: &Excludes) -> Self {
         let named: BTreeMap<_, _> = paths
             .iter()
             .map(|path| (resolved(path), super::path::clean(path)))
@@ -258,8 +262,8 @@ impl Project {
         file.symlink_metadata().ok()?.is_file().then_some(file)
     }
 
-    fn resolve(&self, files: &Files, path: &str) -> Result<PathBuf, ReadError> {
-        let regular = matches!(files, Files::Disk(_))
+    fn resolve(&self, files: &Storage, path: &str) -> Result<PathBuf, ReadError> {
+        let regular = matches!(files, Storage::Disk(_))
             .then(|| self.regular_file(path))
             .flatten();
         match regular.map_or_else(|| files.canonicalize(&self.root.join(path)), Ok) {
@@ -277,7 +281,7 @@ impl Project {
         }
     }
 
-    fn read_once(&self, files: &Files, target: PathBuf) -> Result<Arc<[u8]>, ReadError> {
+    fn read_once(&self, files: &Storage, target: PathBuf) -> Result<Arc<[u8]>, ReadError> {
         let targets = || self.targets.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(bytes) = targets().get(&target) {
             return Ok(bytes.clone());
@@ -292,7 +296,7 @@ impl Project {
             path.ends_with(".tgz")
                 && !gitignore::TrackedFiles::default().contains(&self.root.join(path))
         };
-        matches!(self.files, Files::GitSnapshot(_))
+        matches!(self.files, Storage::GitSnapshot(_))
             && self.root.join(path).exists()
             && (Path::new(path).starts_with(DOWNLOADS)
                 || Path::new(DOWNLOADS).starts_with(path)
@@ -301,26 +305,27 @@ impl Project {
                 || self.is_ignored(path))
     }
 
-    fn list_in(&self, files: &Files, path: &str) -> Option<BTreeSet<(String, bool)>> {
+    fn list_in(&self, files: &Storage, path: &str) -> Option<BTreeSet<(String, bool)>> {
         let directory = self
             .resolve(files, path)
             .ok()
             .filter(|directory| files.is_directory(directory).unwrap_or_default())?;
-        let (mut names, mut entries) = (BTreeSet::new(), Entries::below(&directory, files));
+        let (mut names, mut entries) =
+            (BTreeSet::new(), DirectoryEntries::below(&directory, files));
         while let Some(entry) = entries.next() {
             let Ok(entry) = entry else { continue };
             let is_directory = match entry.kind {
-                Kind::Directory => {
+                EntryKind::Directory => {
                     entries.skip_directory();
                     true
                 }
-                Kind::File
+                EntryKind::File
                     if self.withholds(&self.root.join(path).join(entry.name()), &entry.path) =>
                 {
                     continue;
                 }
-                Kind::File => false,
-                Kind::Link => match files.canonicalize(&entry.path) {
+                EntryKind::File => false,
+                EntryKind::Link => match files.canonicalize(&entry.path) {
                     Ok(target) if self.withholds(&entry.path, &target) => continue,
                     Ok(target) if self.contains(&target) && !directory.starts_with(&target) => {
                         files.is_directory(&target).unwrap_or_default()
@@ -344,9 +349,9 @@ impl ProjectFiles for Project {
     }
 
     fn read(&self, path: &str) -> Result<Arc<[u8]>, ReadError> {
-        let read = |files: &Files| self.read_once(files, self.resolve(files, path)?);
+        let read = |files: &Storage| self.read_once(files, self.resolve(files, path)?);
         self.contents.get(path, || match read(&self.files) {
-            Err(_) if self.is_borrowed(path) => read(&Files::default()),
+            Err(_) if self.is_borrowed(path) => read(&Storage::default()),
             result => result,
         })
     }
@@ -359,8 +364,12 @@ impl ProjectFiles for Project {
     fn list(&self, path: &str) -> Option<Vec<(String, bool)>> {
         self.listings.get(path, || {
             let mut names = self.list_in(&self.files, path);
-            if matches!(self.files, Files::GitSnapshot(_)) {
-                for entry in self.list_in(&Files::default(), path).into_iter().flatten() {
+            if matches!(self.files, Storage::GitSnapshot(_)) {
+                for entry in self
+                    .list_in(&Storage::default(), path)
+                    .into_iter()
+                    .flatten()
+                {
                     if !names.iter().any(|names| names.contains(&entry))
                         && self.is_borrowed(&shown(&Path::new(path).join(&entry.0)))
                     {

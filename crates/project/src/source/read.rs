@@ -9,7 +9,7 @@ use std::io::{
 };
 use std::path::Path;
 
-use seaworthy_base::files::{Fault, ReadError, decode};
+use seaworthy_base::files::{ReadError, ReadErrorKind, decode};
 
 use super::boundary::{confine_link, is_in_repository};
 use super::path::shown;
@@ -23,7 +23,7 @@ pub(super) const MAX_SMALL: u64 = 4 << 20;
 /// The error for what the operating system refused.
 pub(super) fn machine_error(doing: &str, error: &io::Error) -> ReadError {
     ReadError {
-        fault: Fault::Machine,
+        fault: ReadErrorKind::Machine,
         ..ReadError::input(format!("{doing}: {}", OsText(error)))
     }
 }
@@ -98,7 +98,7 @@ pub(super) fn missing(path: &Path, error: &io::Error) -> ReadError {
             shown(&target)
         )),
         Ok(target) => ReadError {
-            fault: Fault::Input,
+            fault: ReadErrorKind::Input,
             ..machine_error(
                 &format!(
                     "is a link to `{}`, which cannot be followed",

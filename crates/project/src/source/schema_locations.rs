@@ -281,7 +281,7 @@ fn read(path: PathBuf) -> SchemaLookup {
     };
     let schema = serde_json::from_str(&text)
         .map_err(|error| error.to_string())
-        .and_then(|schema| Schema::of_user(&schema));
+        .and_then(|schema| Schema::from_user(&schema));
     match schema {
         Ok(schema) => SchemaLookup::Schema(shown(&path), schema),
         Err(error) => SchemaLookup::Broken(shown(&path), error),

@@ -9,10 +9,10 @@ use seaworthy_base::finding::Outcome;
 
 use super::boundary::is_inside;
 use super::discover::DiscoveryError;
-use super::entries::{Entries, Entry, Kind, Unlistable};
+use super::entries::{DirectoryEntries, DirectoryEntry, EntryKind, Unlistable};
 use super::exclude::Excludes;
-use super::files::Files;
-use super::gitignore::{GIT, IgnoredFiles, Rules, TrackedFiles, repository};
+use super::files::Storage;
+use super::gitignore::{GIT, IgnoreStack, IgnoredFiles, TrackedFiles, repository};
 use super::kustomization::is_kustomization;
 use super::path::{clean, has_extension, shown};
 use super::project::DOWNLOADS;
@@ -36,8 +36,8 @@ pub(super) struct FoundFile {
 
 /// A walk over several paths.
 #[derive(Debug)]
-pub(super) struct Walk<'a> {
-    files: &'a Files,
+pub(super) struct DirectoryWalk<'a> {
+    files: &'a Storage,
     excludes: &'a Excludes,
     /// Directories that were entered, links resolved.
     entered: HashSet<PathBuf>,
@@ -57,18 +57,18 @@ pub(super) struct Walk<'a> {
 }
 
 /// One directory with everything below it.
-struct Tree {
+struct DirectoryTree {
     /// As the user named it, or as the link that leads to it.
     root: PathBuf,
     /// The directories from the root down to the one being listed, links resolved.
     directories: Vec<Arc<Path>>,
-    rules: Rules,
+    rules: IgnoreStack,
     linked: bool,
 }
 
 /// Whether to go down into a directory.
 #[derive(PartialEq)]
-enum Step {
+enum Descent {
     In,
     Over,
 }
@@ -83,7 +83,7 @@ pub(super) struct RequestedPath {
 }
 
 impl RequestedPath {
-    pub(super) fn new(path: &Path, files: &Files) -> Self {
+    pub(super) fn new(path: &Path, files: &Storage) -> Self {
         let path = clean(path);
         let identity = files.canonicalize(&path).ok();
         Self {
@@ -94,8 +94,8 @@ impl RequestedPath {
     }
 }
 
-impl<'a> Walk<'a> {
-    pub(super) fn new(excludes: &'a Excludes, files: &'a Files) -> Self {
+impl<'a> DirectoryWalk<'a> {
+    pub(super) fn new(excludes: &'a Excludes, files: &'a Storage) -> Self {
         Self {
             files,
             excludes,
@@ -171,7 +171,7 @@ impl<'a> Walk<'a> {
                 if !identity.join(GIT).exists() {
                     self.contexts.extend(identity.parent().map(Path::to_owned));
                 }
-                let rules = Rules::above(identity, self.files).unwrap_or_default();
+                let rules = IgnoreStack::above(identity, self.files).unwrap_or_default();
                 self.tree(named.path, identity.clone(), rules, named.linked);
             }
             _ => {
@@ -203,13 +203,13 @@ impl<'a> Walk<'a> {
             _ if !is_directory && !is_manifest_name(path) => {}
             Ok(target) if is_outside(&target) && !place.starts_with(&target) => self.skipped.push(Skipped {
                 path: shown(path).into(),
-                outcome: Outcome::NotUnderstood,
+                outcome: Outcome::NotChecked,
                 reason: "link leads outside the project: pass its target on the command line to check it".to_owned(),
             }),
             Ok(_) if is_ignored && is_directory => self.ignored += 1,
             Ok(_) if is_ignored => self.skipped.push(Skipped {
                 path: shown(path).into(),
-                outcome: Outcome::NotUnderstood,
+                outcome: Outcome::NotChecked,
                 reason: "link leads to a file that Git ignores: pass its target on the command line to check it".to_owned(),
             }),
             Ok(target) if is_directory => self.follow_directory(path, &place, target),
@@ -226,20 +226,20 @@ impl<'a> Walk<'a> {
                 "link to one of its own parent directories: not followed",
             );
         }
-        match Rules::above(&target, self.files) {
+        match IgnoreStack::above(&target, self.files) {
             Some(rules) => self.tree(path.to_owned(), target, rules, true),
             None => self.ignored += 1,
         }
     }
 
-    fn tree(&mut self, root: PathBuf, identity: PathBuf, mut rules: Rules, linked: bool) {
+    fn tree(&mut self, root: PathBuf, identity: PathBuf, mut rules: IgnoreStack, linked: bool) {
         if !self.entered.insert(identity.clone()) {
             return;
         }
         rules.enter_repository(&identity);
         rules.enter(&identity, self.files);
-        let mut entries = Entries::below(&root, self.files);
-        let mut tree = Tree {
+        let mut entries = DirectoryEntries::below(&root, self.files);
+        let mut tree = DirectoryTree {
             root,
             directories: vec![identity.into()],
             rules,
@@ -248,7 +248,7 @@ impl<'a> Walk<'a> {
         while let Some(entry) = entries.next() {
             match entry {
                 Ok(entry) => {
-                    if self.entry(&mut tree, entry) == Step::Over {
+                    if self.entry(&mut tree, entry) == Descent::Over {
                         entries.skip_directory();
                     }
                 }
@@ -260,32 +260,36 @@ impl<'a> Walk<'a> {
         }
     }
 
-    fn entry(&mut self, tree: &mut Tree, entry: Entry) -> Step {
-        let is_directory = entry.kind == Kind::Directory;
+    fn entry(&mut self, tree: &mut DirectoryTree, entry: DirectoryEntry) -> Descent {
+        let is_directory = entry.kind == EntryKind::Directory;
         tree.directories.truncate(entry.depth);
         let Some(directory) = tree.directories.last().cloned() else {
-            return Step::In;
+            return Descent::In;
         };
-        let over = if is_directory { Step::Over } else { Step::In };
+        let over = if is_directory {
+            Descent::Over
+        } else {
+            Descent::In
+        };
         if entry.name() == GIT {
             return over;
         }
         let is_downloads = entry.path.ends_with(DOWNLOADS)
-            || entry.kind == Kind::Link && entry.name() == ".seaworthy";
+            || entry.kind == EntryKind::Link && entry.name() == ".seaworthy";
         if is_downloads {
             if self.is_tracked(&directory.join(entry.name())) {
                 self.skipped.push(Skipped {
                     path: shown(&entry.path).into(),
-                    outcome: Outcome::NotUnderstood,
+                    outcome: Outcome::NotChecked,
                     reason: "downloads are committed, so they might differ from what is installed: remove them from Git".to_owned(),
                 });
             }
             return over;
         }
-        if entry.kind == Kind::File && !is_manifest_name(&entry.path) {
+        if entry.kind == EntryKind::File && !is_manifest_name(&entry.path) {
             self.scripts.add_file(&entry.path);
             if !is_template_name(&entry.path) {
-                return Step::In;
+                return Descent::In;
             }
         }
         let place = directory.join(entry.name());
@@ -296,16 +300,16 @@ impl<'a> Walk<'a> {
             return over;
         }
         match entry.kind {
-            Kind::Directory => {
+            EntryKind::Directory => {
                 if !self.entered.insert(place.clone()) {
-                    return Step::Over;
+                    return Descent::Over;
                 }
                 tree.rules.enter(&place, self.files);
                 tree.directories.push(place.into());
             }
-            Kind::Link => self.links.push((entry.path, place)),
-            Kind::File if !is_manifest_name(&entry.path) => self.skip_template(&entry.path),
-            Kind::File => self.found.push(FoundFile {
+            EntryKind::Link => self.links.push((entry.path, place)),
+            EntryKind::File if !is_manifest_name(&entry.path) => self.skip_template(&entry.path),
+            EntryKind::File => self.found.push(FoundFile {
                 identity: place,
                 directory,
 
@@ -314,12 +318,12 @@ impl<'a> Walk<'a> {
                 is_requested: true,
             }),
         }
-        Step::In
+        Descent::In
     }
 
     /// `.gitignore` does not apply to files that Git already tracks.
     fn is_tracked(&mut self, place: &Path) -> bool {
-        matches!(self.files, Files::GitSnapshot(_)) || self.tracked.contains(place)
+        matches!(self.files, Storage::GitSnapshot(_)) || self.tracked.contains(place)
     }
 
     /// Records a template of a manifest as not checked. The templates of a chart are rendered with it.
@@ -331,7 +335,7 @@ impl<'a> Walk<'a> {
         if has("apiVersion:") && has("kind:") && !path.ancestors().any(is_chart) {
             self.skipped.push(Skipped {
                 path: shown(path).into(),
-                outcome: Outcome::NotUnderstood,
+                outcome: Outcome::NotChecked,
                 reason: "template: render it first, then check the output".to_owned(),
             });
         }
@@ -340,7 +344,7 @@ impl<'a> Walk<'a> {
     fn skip(&mut self, path: &Path, reason: &str) {
         self.skipped.push(Skipped {
             path: shown(path).into(),
-            outcome: Outcome::Nothing,
+            outcome: Outcome::Empty,
             reason: reason.to_owned(),
         });
     }

@@ -12,7 +12,7 @@ mod uri;
 use std::cmp::Reverse;
 use std::io;
 
-use seaworthy_base::finding::{Entry, Finding, Outcome, Report};
+use seaworthy_base::finding::{FileCoverage, Finding, Outcome, Report};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -41,7 +41,7 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
     let mut results = findings
         .iter()
         .map(|(finding, fingerprint)| Lazy(move || results::result(finding, fingerprint, report)));
-    let runs = (1..=findings.len().div_ceil(MAX_RESULTS).max(1)).map(|number| Run {
+    let runs = (1..=findings.len().div_ceil(MAX_RESULTS).max(1)).map(|number| SarifRun {
         header: header(report, number),
         results: results.by_ref().take(MAX_RESULTS).collect(),
     });
@@ -59,11 +59,11 @@ struct Log<R> {
     #[serde(rename = "$schema")]
     schema: &'static str,
     version: &'static str,
-    runs: Vec<Run<R>>,
+    runs: Vec<SarifRun<R>>,
 }
 
 #[derive(Serialize)]
-struct Run<R> {
+struct SarifRun<R> {
     #[serde(flatten)]
     header: Value,
     results: Vec<R>,
@@ -72,7 +72,7 @@ struct Run<R> {
 /// The fields of a run except its results. Runs count from 1, and the first lists the inputs that could not be checked.
 fn header(report: &Report, number: usize) -> Value {
     let entries = report.coverage.entries.iter();
-    let unchecked = entries.filter(|entry| number == 1 && entry.outcome == Outcome::NotUnderstood);
+    let unchecked = entries.filter(|entry| number == 1 && entry.outcome == Outcome::NotChecked);
     let is_unread = |finding: &Finding| (&*finding.rule, finding.case.as_deref()) == UNREAD;
     let mut driver = without_empty(json!({
         "name": "seaworthy",
@@ -97,7 +97,7 @@ fn header(report: &Report, number: usize) -> Value {
     }))
 }
 
-fn notification(entry: &Entry) -> Value {
+fn notification(entry: &FileCoverage) -> Value {
     json!({
         "level": "warning",
         "message": {"text": results::sentence(&format!("not checked: {}", entry.reason))},

@@ -81,7 +81,7 @@ pub(super) fn level(severity: Severity) -> &'static str {
 
 /// A capital at the beginning, a full stop at the end, names in single quotes.
 pub(super) fn sentence(text: &str) -> String {
-    let text = capitalised(&words(text.trim()));
+    let text = capitalised(&plain_message(text.trim()));
     if text.ends_with(['.', '!', '?']) {
         text
     } else {
@@ -100,7 +100,7 @@ fn message(finding: &Finding) -> String {
     let mut text = sentence(&crate::message_with_template(finding));
     if let Some(help) = &finding.help {
         let help = if help.contains('\n') {
-            capitalised(&words(help))
+            capitalised(&plain_message(help))
         } else {
             sentence(help)
         };
@@ -117,7 +117,7 @@ fn message(finding: &Finding) -> String {
         );
     }
     for (id, related) in linked(finding) {
-        let name = match words(&related.message) {
+        let name = match plain_message(&related.message) {
             name if name.is_empty() => format!("line {}", related.place.start.line),
             name => name,
         };
@@ -131,7 +131,7 @@ fn message(finding: &Finding) -> String {
 }
 
 /// Names in single quotes, and nothing that could be taken for a link.
-fn words(text: &str) -> String {
+fn plain_message(text: &str) -> String {
     text.replace('`', "'").replace("](", "] (")
 }
 
@@ -139,7 +139,7 @@ fn words(text: &str) -> String {
 fn location(place: &ResolvedLocation, message: &str) -> Value {
     without_empty(json!({
         "physicalLocation": {"artifactLocation": artifact(&place.path), "region": region(place)},
-        "message": (!message.is_empty()).then(|| json!({"text": words(message)})),
+        "message": (!message.is_empty()).then(|| json!({"text": plain_message(message)})),
     }))
 }
 

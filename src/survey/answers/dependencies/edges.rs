@@ -5,11 +5,11 @@ use seaworthy_model::graph::{ObjectRef, Reference, Referent};
 use seaworthy_model::{Object, Workload, WorkloadRole, images_of_pods};
 use seaworthy_yaml::Node;
 
-use super::{Map, SurveyBuilder, host_of_image, only};
-use crate::survey::set_survey::Reason;
+use super::{GraphBuilder, SurveyBuilder, host_of_image, only};
+use crate::survey::set_survey::NeedReason;
 
 /// From workloads to the registries that their images come from, or to the routes that lead there.
-pub(super) fn images(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
+pub(super) fn images(notes: &SurveyBuilder<'_, '_, '_>, map: &mut GraphBuilder) {
     for image in images_of_pods(notes.set) {
         let Some(host) = host_of_image(&image.text) else {
             continue;
@@ -23,12 +23,12 @@ pub(super) fn images(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
             None => map.other("external registry", host, &spot),
         };
         let from = map.object(notes, image.object);
-        map.need(from, to, Reason::Image, spot);
+        map.need(from, to, NeedReason::Image, spot);
     }
 }
 
 /// From workloads and databases to their storage classes.
-pub(super) fn storage(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
+pub(super) fn storage(notes: &SurveyBuilder<'_, '_, '_>, map: &mut GraphBuilder) {
     for used in notes.graph.claim_uses() {
         let Some(class) = &used.class else { continue };
         let from = map.object(notes, used.user);
@@ -37,19 +37,19 @@ pub(super) fn storage(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
             Some(edge) => map.object(notes, edge.to.object),
             None => map.other("StorageClass", class.name.to_string(), &spot),
         };
-        map.need(from, to, Reason::Storage, spot);
+        map.need(from, to, NeedReason::Storage, spot);
     }
 }
 
 /// From workloads to their Secrets and ConfigMaps, or to the objects that create them and their operators.
-pub(super) fn configuration(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
+pub(super) fn configuration(notes: &SurveyBuilder<'_, '_, '_>, map: &mut GraphBuilder) {
     let operators = [WorkloadRole::SecretOperator, WorkloadRole::CertManager];
     let operators = operators.map(|role| only(notes, role));
     for workload in notes.set.workloads() {
         for reference in workload.pod.references.iter() {
             let reason = match reference.to {
-                Referent::ConfigMap => Reason::Config,
-                Referent::Secret => Reason::Secret,
+                Referent::ConfigMap => NeedReason::Config,
+                Referent::Secret => NeedReason::Secret,
                 Referent::Claim | Referent::ServiceAccount => continue,
             };
             let Some(index) = meant(notes, workload, reference) else {
@@ -84,7 +84,7 @@ fn meant<'t>(
 /// From a custom resource to its operator, if there is exactly one.
 fn operator(
     notes: &SurveyBuilder<'_, '_, '_>,
-    map: &mut Map,
+    map: &mut GraphBuilder,
     index: usize,
     [secrets, certificates]: [Option<usize>; 2],
 ) {
@@ -96,7 +96,7 @@ fn operator(
     if let Some(operator) = operator {
         let (from, to) = (map.object(notes, index), map.object(notes, operator));
         let spot = notes.source_line(index, Anchor::Value(notes.graph.name_of(index).node));
-        map.need(from, to, Reason::Operator, spot);
+        map.need(from, to, NeedReason::Operator, spot);
     }
 }
 
@@ -104,7 +104,7 @@ fn operator(
 const MAX_COUNT: usize = 32;
 
 /// From routes to the workloads behind their Services, and to the controller if there is exactly one.
-pub(super) fn routes(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
+pub(super) fn routes(notes: &SurveyBuilder<'_, '_, '_>, map: &mut GraphBuilder) {
     let controller = only(notes, WorkloadRole::IngressController);
     for (index, object) in notes.set.indexed() {
         if !object.is("", "Service") {
@@ -115,11 +115,11 @@ pub(super) fn routes(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
             let spot = notes.source_line(edge.from.object, Anchor::Value(edge.from.node));
             for selected in notes.graph.workloads_of(index).take(MAX_COUNT) {
                 let to = map.object(notes, selected.to.object);
-                map.need(from, to, Reason::Route, spot.clone());
+                map.need(from, to, NeedReason::Route, spot.clone());
             }
             if let Some(controller) = controller {
                 let to = map.object(notes, controller);
-                map.need(from, to, Reason::Operator, spot);
+                map.need(from, to, NeedReason::Operator, spot);
             }
         }
     }
@@ -133,7 +133,7 @@ const SOURCES: &[&str] = &[
 ];
 
 /// From Flux objects to their sources and dependencies.
-pub(super) fn sources(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
+pub(super) fn sources(notes: &SurveyBuilder<'_, '_, '_>, map: &mut GraphBuilder) {
     for (index, object) in notes.set.indexed() {
         if !object.group().ends_with(".toolkit.fluxcd.io") {
             continue;
@@ -144,22 +144,36 @@ pub(super) fn sources(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
             };
             let kind = reference.text_or_empty("kind");
             let kind = ("source.toolkit.fluxcd.io", &*kind);
-            connect(notes, map, (index, object), kind, reference, Reason::Source);
+            connect(
+                notes,
+                map,
+                (index, object),
+                kind,
+                reference,
+                NeedReason::Source,
+            );
         }
         for reference in object.root.items_at("/spec/dependsOn") {
             let own = (object.group(), &*object.kind);
-            connect(notes, map, (index, object), own, reference, Reason::Order);
+            connect(
+                notes,
+                map,
+                (index, object),
+                own,
+                reference,
+                NeedReason::Order,
+            );
         }
     }
 }
 
 fn connect<'t>(
     notes: &SurveyBuilder<'_, '_, 't>,
-    map: &mut Map,
+    map: &mut GraphBuilder,
     (index, object): (usize, &Object<'t>),
     kind: (&str, &str),
     reference: Node<'t>,
-    reason: Reason,
+    reason: NeedReason,
 ) {
     let Some(name) = reference.get("name") else {
         return;
@@ -179,7 +193,7 @@ fn connect<'t>(
 }
 
 /// From storage classes to their Ceph cluster, or to the driver that is configured with their provisioner name.
-pub(super) fn classes(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
+pub(super) fn classes(notes: &SurveyBuilder<'_, '_, '_>, map: &mut GraphBuilder) {
     let drivers: Vec<_> = notes
         .graph
         .with_role(WorkloadRole::Storage)
@@ -197,7 +211,7 @@ pub(super) fn classes(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
         if let Some(provider) = provider {
             let (from, to) = (map.object(notes, index), map.object(notes, provider));
             let spot = notes.source_line(index, Anchor::Value(provisioner));
-            map.need(from, to, Reason::Storage, spot);
+            map.need(from, to, NeedReason::Storage, spot);
         }
     }
 }

@@ -8,10 +8,10 @@ use seaworthy_model::WorkloadRole;
 
 use super::registry::host_of_image;
 use super::{SurveyBuilder, full_name};
-use crate::survey::set_survey::{Need, Part, Reason, SourceLine};
+use crate::survey::set_survey::{NeedReason, PartDependency, PlatformPart, SourceLine};
 
 pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
-    let mut map = Map::default();
+    let mut map = GraphBuilder::default();
     for workload in notes.set.workloads() {
         map.object(notes, workload.index);
     }
@@ -30,26 +30,26 @@ pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
 
 /// The graph under construction.
 #[derive(Default)]
-struct Map {
-    parts: Vec<Part>,
-    needs: Vec<Need>,
+struct GraphBuilder {
+    parts: Vec<PlatformPart>,
+    needs: Vec<PartDependency>,
     /// Parts by object index.
     objects: FxHashMap<usize, usize>,
     /// Parts that are not objects of the set, such as hosts and classes, by name.
     others: FxHashMap<(&'static str, String), usize>,
 }
 
-impl Map {
+impl GraphBuilder {
     /// Returns the part for an object.
     fn object(&mut self, notes: &SurveyBuilder<'_, '_, '_>, index: usize) -> usize {
         if let Some(&part) = self.objects.get(&index) {
             return part;
         }
         let object = &notes.set.objects[index];
-        let part = Part {
+        let part = PlatformPart {
             kind: object.kind.to_string(),
             name: full_name(object),
-            role: notes.role_of(index).map(WorkloadRole::words),
+            role: notes.role_of(index).map(WorkloadRole::describe),
             spot: notes.source_line(index, Anchor::Value(notes.graph.name_of(index).node)),
         };
         self.parts.push(part);
@@ -62,7 +62,7 @@ impl Map {
         let parts = &mut self.parts;
         let key = (kind, name.clone());
         *self.others.entry(key).or_insert_with(|| {
-            parts.push(Part {
+            parts.push(PlatformPart {
                 kind: kind.to_owned(),
                 name,
                 role: None,
@@ -72,9 +72,9 @@ impl Map {
         })
     }
 
-    fn need(&mut self, from: usize, to: usize, reason: Reason, spot: SourceLine) {
+    fn need(&mut self, from: usize, to: usize, reason: NeedReason, spot: SourceLine) {
         if from != to {
-            self.needs.push(Need {
+            self.needs.push(PartDependency {
                 from,
                 to,
                 reason,

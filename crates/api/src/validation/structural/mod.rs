@@ -9,7 +9,7 @@ use seaworthy_yaml::{Kind, Node};
 use super::read::{is_filled, is_zero, list, map, text};
 use super::validator::Validator;
 use crate::custom::fault_of_default;
-use crate::plain::{ComplexSchema, Level};
+use crate::plain::{ComplexSchema, SchemaLevel};
 
 const TYPES: &[&str] = &["array", "boolean", "integer", "number", "object", "string"];
 
@@ -30,7 +30,7 @@ pub(super) fn root<'t>(validator: &mut Validator<'t>, schema: Node<'t>, has_stat
         let is_metadata = metadata.is_some_and(|metadata| metadata.contains(schema.id()));
         // An empty schema has no type.
         let is_one = schema.kind() == Kind::Mapping || schema.is_null();
-        if is_metadata || !is_one || level == Level::Logic {
+        if is_metadata || !is_one || level == SchemaLevel::Logic {
             continue;
         }
         let parts = Parts::of(schema);
@@ -207,7 +207,7 @@ const UNSUPPORTED: &[&str] = &[
 const UNIQUE: &str =
     "uniqueItems cannot be set to true since the runtime complexity becomes quadratic";
 
-fn one<'t>(validator: &mut Validator<'t>, schema: Node<'t>, level: Level, parts: &Parts<'t>) {
+fn one<'t>(validator: &mut Validator<'t>, schema: Node<'t>, level: SchemaLevel, parts: &Parts<'t>) {
     kind(validator, schema, level, parts);
     if parts.has_more {
         more(validator, schema, parts);
@@ -217,7 +217,7 @@ fn one<'t>(validator: &mut Validator<'t>, schema: Node<'t>, level: Level, parts:
     }
     if let Some(others) = parts.others {
         let is_open = others.as_bool() == Some(true);
-        if level == Level::Root {
+        if level == SchemaLevel::Root {
             validator.forbidden(others, "must not be used at the root");
         } else if !is_open && map(schema, "properties").next().is_some() {
             validator.forbidden(
@@ -229,7 +229,7 @@ fn one<'t>(validator: &mut Validator<'t>, schema: Node<'t>, level: Level, parts:
         }
     }
     if let Some(default) = parts.default {
-        if level == Level::Root {
+        if level == SchemaLevel::Root {
             validator.forbidden(default, "must not be set at the root");
         } else if !parts.is_trivially_valid(default)
             && let Some((place, why)) = fault_of_default(schema, default, validator.minor)
@@ -284,7 +284,12 @@ fn embedded<'t>(validator: &mut Validator<'t>, schema: Node<'t>) {
     }
 }
 
-fn kind<'t>(validator: &mut Validator<'t>, schema: Node<'t>, level: Level, parts: &Parts<'t>) {
+fn kind<'t>(
+    validator: &mut Validator<'t>,
+    schema: Node<'t>,
+    level: SchemaLevel,
+    parts: &Parts<'t>,
+) {
     let is_open = || {
         schema.is_true("x-kubernetes-int-or-string")
             || schema.is_true("x-kubernetes-preserve-unknown-fields")
@@ -295,9 +300,11 @@ fn kind<'t>(validator: &mut Validator<'t>, schema: Node<'t>, level: Level, parts
         "" if is_open() => {}
         "" => {
             let why = match level {
-                Level::Root => "must not be empty at the root",
-                Level::Item => "must not be empty for specified array items",
-                Level::Field | Level::Logic => "must not be empty for specified object fields",
+                SchemaLevel::Root => "must not be empty at the root",
+                SchemaLevel::Item => "must not be empty for specified array items",
+                SchemaLevel::Field | SchemaLevel::Logic => {
+                    "must not be empty for specified object fields"
+                }
             };
             validator.required(schema, "type", why);
         }
@@ -313,7 +320,7 @@ fn kind<'t>(validator: &mut Validator<'t>, schema: Node<'t>, level: Level, parts
             validator.required(schema, "items", "must be specified")
         }
         kind if !TYPES.contains(&kind) => validator.unsupported(place, TYPES),
-        kind if kind != "object" && level == Level::Root => {
+        kind if kind != "object" && level == SchemaLevel::Root => {
             validator.invalid(place, "must be object at the root")
         }
         kind if kind != "object" && schema.is_true("x-kubernetes-embedded-resource") => {

@@ -11,7 +11,8 @@ pub fn longest_gap(schedule: &str) -> Option<u64> {
         return seconds.map(|seconds| (seconds / 60.0).ceil() as u64);
     }
     let (minutes, hours, days) = read(schedule)?;
-    let (times, running): (Vec<_>, Vec<_>) = (times(minutes, hours), days.of_years().collect());
+    let (times, running): (Vec<_>, Vec<_>) =
+        (times(minutes, hours), days.matching_days().collect());
     let (first, last) = (*times.first()?, *times.last()?);
     let within = times
         .windows(2)
@@ -28,7 +29,7 @@ pub fn longest_gap(schedule: &str) -> Option<u64> {
 /// Returns whether the scheduled day does not exist, such as February 30.
 #[must_use]
 pub fn never_runs(schedule: &str) -> bool {
-    read(schedule.trim()).is_some_and(|(.., days)| days.of_years().next().is_none())
+    read(schedule.trim()).is_some_and(|(.., days)| days.matching_days().next().is_none())
 }
 
 /// Parses the minutes, hours and days of a schedule.
@@ -122,7 +123,7 @@ struct Days {
 
 impl Days {
     /// Returns the matching days of 2023 to 2025, numbered from Sunday, January 1, 2023. The period includes a leap day.
-    fn of_years(&self) -> impl Iterator<Item = u64> {
+    fn matching_days(&self) -> impl Iterator<Item = u64> {
         let months = (2023..=2025).flat_map(|year| {
             let february = 28 + u64::from(year == 2024);
             [31, february, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]

@@ -1,6 +1,6 @@
 //! Upper and lower case, and styles of names.
 
-use super::{Call, Dialect, Function, Outcome, function};
+use super::{Call, CallResult, Dialect, Function, function};
 
 pub(super) const ALL: &[Function] = &[
     function("upper", "s", |c| map(c, |_, letter| upper(letter))),
@@ -71,7 +71,7 @@ fn lower(letter: char) -> char {
 }
 
 /// Maps each character, given the one before it.
-fn map<'a>(c: &Call<'_, 'a>, change: fn(char, char) -> char) -> Outcome<'a> {
+fn map<'a>(c: &Call<'_, 'a>, change: fn(char, char) -> char) -> CallResult<'a> {
     let (text, mut before) = (c.text(0), ' ');
     let changed: String = text
         .text
@@ -113,7 +113,7 @@ fn pascal_case(text: &str) -> String {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Class {
+enum CharacterClass {
     Upper,
     Lower,
     Digit,
@@ -128,24 +128,28 @@ fn separate_words(text: &str, connector: char) -> String {
         _ if is_connector(letter)
             || letter.is_ascii_punctuation() && !"$+<=>^`|~".contains(letter) =>
         {
-            Class::Mark
+            CharacterClass::Mark
         }
-        _ if letter.is_uppercase() => Class::Upper,
-        _ if letter.is_lowercase() => Class::Lower,
-        _ if letter.is_numeric() => Class::Digit,
-        _ => Class::Other,
+        _ if letter.is_uppercase() => CharacterClass::Upper,
+        _ if letter.is_lowercase() => CharacterClass::Lower,
+        _ if letter.is_numeric() => CharacterClass::Digit,
+        _ => CharacterClass::Other,
     };
-    let (mut out, mut before, mut is_in_number) = (String::new(), Class::Mark, false);
+    let (mut out, mut before, mut is_in_number) = (String::new(), CharacterClass::Mark, false);
     for (at, letter) in text.char_indices() {
         let (own, mut following) = (class(letter), text[at..].chars().skip(1).map(class));
         let starts_word = match (before, own) {
-            (Class::Mark, _) | (_, Class::Mark) | (Class::Upper | Class::Digit, Class::Lower) => {
-                false
+            (CharacterClass::Mark, _)
+            | (_, CharacterClass::Mark)
+            | (CharacterClass::Upper | CharacterClass::Digit, CharacterClass::Lower) => false,
+            (CharacterClass::Upper, CharacterClass::Upper) => {
+                following.next() == Some(CharacterClass::Lower)
             }
-            (Class::Upper, Class::Upper) => following.next() == Some(Class::Lower),
             _ if before == own => false,
-            (_, Class::Digit) => {
-                !is_in_number && following.find(|next| *next != Class::Digit) == Some(Class::Lower)
+            (_, CharacterClass::Digit) => {
+                !is_in_number
+                    && following.find(|next| *next != CharacterClass::Digit)
+                        == Some(CharacterClass::Lower)
             }
             _ => true,
         };
@@ -155,19 +159,19 @@ fn separate_words(text: &str, connector: char) -> String {
         } else {
             lower(letter)
         });
-        is_in_number = own == Class::Digit || is_in_number && own == Class::Lower;
+        is_in_number = own == CharacterClass::Digit || is_in_number && own == CharacterClass::Lower;
         before = own;
     }
     out
 }
 
 /// `slugify [LENGTH [KEEP_WORDS]] TEXT`
-fn slugify<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
+fn slugify<'a>(c: &Call<'_, 'a>) -> CallResult<'a> {
     let length = c.args[0].as_int().unwrap_or(50).max(1) as usize;
     let keeps_words = c
         .args
         .get(1)
-        .and_then(super::Value::as_bool)
+        .and_then(super::GoValue::as_bool)
         .unwrap_or(true);
     let text = c.str(c.args.len() - 1).to_lowercase();
     let words: Vec<_> = text

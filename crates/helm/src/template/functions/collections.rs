@@ -3,19 +3,20 @@
 use super::numbers::to_int;
 use super::text::to_bytes;
 use super::{
-    Call, Data, Entry, Function, Heap, ListKind, Map, MapKind, Outcome, Role, Value, function,
+    Call, CallResult, Function, GoData, GoMap, GoMapEntry, GoValue, Heap, ListKind, MapKind,
+    SourceRole, function,
 };
 
 pub(super) const ALL: &[Function] = &[
     function("len", "a", |c| {
         let length = match (c.args[0].data, c.args[0].as_map()) {
-            (Data::Str(text) | Data::Bytes(text), _) => to_bytes(text.text).len(),
-            (Data::List(list), _) => list.items.len(),
+            (GoData::Str(text) | GoData::Bytes(text), _) => to_bytes(text.text).len(),
+            (GoData::List(list), _) => list.items.len(),
             (_, Some(map)) => map.entries().len(),
-            (Data::Nil, _) => return Err("len of nil pointer".to_owned()),
+            (GoData::Nil, _) => return Err("len of nil pointer".to_owned()),
             _ => return Err(format!("len of type {}", c.args[0].type_name())),
         };
-        c.ok(Data::Int(length as i64))
+        c.ok(GoData::Int(length as i64))
     }),
     function("index", "aa*", |c| {
         c.args[1..]
@@ -81,7 +82,7 @@ pub(super) const ALL: &[Function] = &[
         let lists = (0..c.args.len())
             .map(|index| c.items(index))
             .collect::<Result<Vec<_>, _>>()?;
-        let kind = if c.args.iter().any(Value::is_true) {
+        let kind = if c.args.iter().any(GoValue::is_true) {
             ListKind::Any
         } else {
             ListKind::Nil
@@ -158,7 +159,7 @@ pub(super) const ALL: &[Function] = &[
     function("omit", "ms*", |c| {
         let copy = c.heap.map(MapKind::Any, c.map(0).snapshot());
         (1..c.args.len()).for_each(|index| copy.remove(c.str(index)));
-        c.ok(Data::Map(copy))
+        c.ok(GoData::Map(copy))
     }),
     function("dig", "a*", dig),
     function("merge mustMerge", "mm*", |c| merge_all(c, false)),
@@ -175,28 +176,28 @@ pub(super) const ALL: &[Function] = &[
 
 fn list<'i, 'a: 'i>(
     c: &Call<'_, 'a>,
-    items: impl IntoIterator<Item = &'i Value<'a>>,
-) -> Outcome<'a> {
+    items: impl IntoIterator<Item = &'i GoValue<'a>>,
+) -> CallResult<'a> {
     c.ok_list(ListKind::Any, items.into_iter().copied())
 }
 
-fn contains<'a>(c: &Call<'_, 'a>, items: &[Value<'a>], wanted: &Value<'a>) -> bool {
+fn contains<'a>(c: &Call<'_, 'a>, items: &[GoValue<'a>], wanted: &GoValue<'a>) -> bool {
     items
         .iter()
         .take_while(|_| c.heap.spend_walk(*wanted, 0))
         .any(|item| wanted.equals(item))
 }
 
-fn entry<'a>(c: &Call<'_, 'a>, key: Value<'a>, value: Value<'a>) -> Entry<'a> {
+fn entry<'a>(c: &Call<'_, 'a>, key: GoValue<'a>, value: GoValue<'a>) -> GoMapEntry<'a> {
     let key = c.to_text(key);
-    Entry {
+    GoMapEntry {
         key: key.text,
         key_source: key.source,
         value,
     }
 }
 
-fn index<'a>(c: &Call<'_, 'a>, value: Value<'a>, key: Value<'a>) -> Outcome<'a> {
+fn index<'a>(c: &Call<'_, 'a>, value: GoValue<'a>, key: GoValue<'a>) -> CallResult<'a> {
     if value.is_unknown() {
         return Ok(value);
     }
@@ -206,7 +207,7 @@ fn index<'a>(c: &Call<'_, 'a>, value: Value<'a>, key: Value<'a>) -> Outcome<'a> 
             .ok_or_else(|| format!("value has type {}; should be string", key.type_name()))?;
         return Ok(map.get(key).unwrap_or_else(|| {
             if map.is_incomplete.get() {
-                c.heap.str("", c.site.with_role(Role::Gap))
+                c.heap.str("", c.site.with_role(SourceRole::Gap))
             } else {
                 map.zero()
             }
@@ -216,17 +217,17 @@ fn index<'a>(c: &Call<'_, 'a>, value: Value<'a>, key: Value<'a>) -> Outcome<'a> 
         .as_int()
         .ok_or_else(|| format!("cannot index slice/array with type {}", key.type_name()));
     let found = match value.data {
-        Data::List(list) => list.items.get(position? as usize).copied(),
-        Data::Str(text) | Data::Bytes(text) => to_bytes(text.text)
+        GoData::List(list) => list.items.get(position? as usize).copied(),
+        GoData::Str(text) | GoData::Bytes(text) => to_bytes(text.text)
             .get(position? as usize)
-            .map(|byte| Data::Int((*byte).into()).into()),
-        Data::Nil => return Err("index of untyped nil".to_owned()),
+            .map(|byte| GoData::Int((*byte).into()).into()),
+        GoData::Nil => return Err("index of untyped nil".to_owned()),
         _ => return Err(format!("can't index item of type {}", value.type_name())),
     };
     found.ok_or_else(|| format!("index out of range: {}", to_int(key)))
 }
 
-fn slice<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
+fn slice<'a>(c: &Call<'_, 'a>) -> CallResult<'a> {
     let items = c.items(0)?;
     let bound = |index: usize, default| {
         c.args
@@ -234,22 +235,22 @@ fn slice<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
             .map_or(default, |bound| to_int(*bound) as usize)
     };
     match c.args[0].data {
-        Data::List(list) if !items.is_empty() => {
+        GoData::List(list) if !items.is_empty() => {
             let part = items
                 .get(bound(1, 0)..bound(2, items.len()))
                 .ok_or("reflect.Value.Slice: slice index out of bounds")?;
             c.ok_list(list.kind, part.iter().copied())
         }
-        _ => Ok(Value::default()),
+        _ => Ok(GoValue::default()),
     }
 }
 
-fn dig<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
+fn dig<'a>(c: &Call<'_, 'a>) -> CallResult<'a> {
     let (keys, default, mut value) = match c.args {
         [keys @ .., default, value] if !keys.is_empty() => (keys, *default, *value),
         _ => return Err("dig needs at least three arguments".to_owned()),
     };
-    let mismatch = |value: &Value<'_>, wanted| {
+    let mismatch = |value: &GoValue<'_>, wanted| {
         format!(
             "interface conversion: interface {{}} is {}, not {wanted}",
             value.type_name()
@@ -268,7 +269,7 @@ fn dig<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
     Ok(value)
 }
 
-fn merge_all<'a>(c: &Call<'_, 'a>, overwrites: bool) -> Outcome<'a> {
+fn merge_all<'a>(c: &Call<'_, 'a>, overwrites: bool) -> CallResult<'a> {
     if c.map(0).kind.get() == MapKind::Nil {
         c.map(0).kind.set(MapKind::Any);
     }
@@ -280,7 +281,7 @@ fn merge_all<'a>(c: &Call<'_, 'a>, overwrites: bool) -> Outcome<'a> {
 }
 
 /// Merges as `dario.cat/mergo` does: an empty value in the target counts as absent.
-fn merge<'a>(heap: &Heap, target: &Map<'a>, from: &Map<'a>, overwrites: bool, depth: usize) {
+fn merge<'a>(heap: &Heap, target: &GoMap<'a>, from: &GoMap<'a>, overwrites: bool, depth: usize) {
     if std::ptr::eq(target, from) || !heap.descend(depth) {
         return;
     }
@@ -291,9 +292,9 @@ fn merge<'a>(heap: &Heap, target: &Map<'a>, from: &Map<'a>, overwrites: bool, de
             merge(heap, old, new, overwrites, depth + 1);
         }
         let replaces = match entry.value.data {
-            Data::Nil => overwrites,
+            GoData::Nil => overwrites,
             _ if !old.is_true() => true,
-            Data::List(_) => overwrites,
+            GoData::List(_) => overwrites,
             _ => overwrites && maps.is_none() && old.as_list().is_none(),
         };
         if replaces {

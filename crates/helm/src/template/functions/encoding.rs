@@ -7,15 +7,15 @@ use seaworthy_yaml::Syntax;
 use sha2::Digest;
 
 use super::json::{
-    Style, {self},
+    JsonStyle, {self},
 };
 use super::text::{from_bytes, to_bytes};
 use super::{
-    Call, Data, Dialect, Entry, Function, ListKind, MapKind, Outcome, Role, TextBuilder, Value,
-    format, function,
+    Call, CallResult, Dialect, Function, GoData, GoMapEntry, GoValue, ListKind, MapKind,
+    SourceRole, TextBuilder, format, function,
 };
 use crate::template::yaml::to_yaml;
-use crate::template::{Content, Written};
+use crate::template::{WrittenContent, WrittenValue};
 
 pub(super) const ALL: &[Function] = &[
     function("toYaml", "d", |c| {
@@ -28,10 +28,12 @@ pub(super) const ALL: &[Function] = &[
     function("toYamlPretty", "d", |c| {
         Ok(c.heap.text(&to_yaml(c.heap, c.args[0], true)))
     }),
-    function("toJson mustToJson", "d", |c| to_json(c, Style::Compact)),
-    function("toRawJson mustToRawJson", "d", |c| to_json(c, Style::Raw)),
+    function("toJson mustToJson", "d", |c| to_json(c, JsonStyle::Compact)),
+    function("toRawJson mustToRawJson", "d", |c| {
+        to_json(c, JsonStyle::Raw)
+    }),
     function("toPrettyJson mustToPrettyJson", "d", |c| {
-        to_json(c, Style::Pretty)
+        to_json(c, JsonStyle::Pretty)
     }),
     function("fromYaml", "s", |c| decode_map(c, Syntax::Yaml)),
     function("fromJson", "s", |c| decode_map(c, Syntax::Json)),
@@ -87,28 +89,28 @@ pub(super) const ALL: &[Function] = &[
     }),
 ];
 
-fn to_json<'a>(c: &Call<'_, 'a>, style: Style) -> Outcome<'a> {
+fn to_json<'a>(c: &Call<'_, 'a>, style: JsonStyle) -> CallResult<'a> {
     c.ok_text(|out| json::write(c.heap, out, c.args[0], style, 0))
 }
 
-fn decode(c: &Call<'_, '_>, syntax: Syntax) -> Result<Written, String> {
+fn decode(c: &Call<'_, '_>, syntax: Syntax) -> Result<WrittenValue, String> {
     c.heap.spend(64 + c.str(0).len() / 2);
     if syntax == Syntax::Json {
         json::validate(c.str(0))?;
     }
-    let written = Written::parse(c.str(0), syntax).map_err(|error| error.message)?;
+    let written = WrittenValue::parse(c.str(0), syntax).map_err(|error| error.message)?;
     // Aliases can make it much larger than its text.
     c.heap.spend(written.size() / 8);
     Ok(written)
 }
 
 /// Decodes into the Go type of `empty`, which is also the result for an empty document.
-fn decode_as<'a>(c: &Call<'_, 'a>, syntax: Syntax, empty: Data<'a>) -> Outcome<'a> {
+fn decode_as<'a>(c: &Call<'_, 'a>, syntax: Syntax, empty: GoData<'a>) -> CallResult<'a> {
     let written = decode(c, syntax)?;
-    let mismatch = || written.mismatch(Value::from(empty).type_name());
+    let mismatch = || written.mismatch(GoValue::from(empty).type_name());
     match (&written.content, empty) {
-        (Content::Null, _) => c.ok(empty),
-        (Content::Map(_), Data::Map(_)) | (Content::List(_), Data::List(_)) => {
+        (WrittenContent::Null, _) => c.ok(empty),
+        (WrittenContent::Map(_), GoData::Map(_)) | (WrittenContent::List(_), GoData::List(_)) => {
             Ok(written.to_value(c.heap, &c.text(0)))
         }
         _ if syntax == Syntax::Json => Err(mismatch()),
@@ -120,24 +122,24 @@ fn decode_as<'a>(c: &Call<'_, 'a>, syntax: Syntax, empty: Data<'a>) -> Outcome<'
 }
 
 /// Helm's decoders do not fail: they return the error in their result.
-pub(super) fn error_map<'a>(c: &Call<'_, 'a>, error: &str) -> Outcome<'a> {
-    c.ok(Data::Map(
-        c.heap
-            .map(MapKind::Any, [Entry::new("Error", c.ok_str(error)?)]),
-    ))
+pub(super) fn error_map<'a>(c: &Call<'_, 'a>, error: &str) -> CallResult<'a> {
+    c.ok(GoData::Map(c.heap.map(
+        MapKind::Any,
+        [GoMapEntry::new("Error", c.ok_str(error)?)],
+    )))
 }
 
-fn decode_map<'a>(c: &Call<'_, 'a>, syntax: Syntax) -> Outcome<'a> {
-    decode_as(c, syntax, Data::Map(c.heap.empty_map())).or_else(|error| error_map(c, &error))
+fn decode_map<'a>(c: &Call<'_, 'a>, syntax: Syntax) -> CallResult<'a> {
+    decode_as(c, syntax, GoData::Map(c.heap.empty_map())).or_else(|error| error_map(c, &error))
 }
 
-fn decode_list<'a>(c: &Call<'_, 'a>, syntax: Syntax) -> Outcome<'a> {
+fn decode_list<'a>(c: &Call<'_, 'a>, syntax: Syntax) -> CallResult<'a> {
     decode_as(c, syntax, c.heap.list(ListKind::Any, []))
         .or_else(|error| c.ok(c.heap.list(ListKind::Any, [c.ok_str(error)?])))
 }
 
 /// Each digit keeps the source of the bytes that it encodes.
-fn encode_base64<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
+fn encode_base64<'a>(c: &Call<'_, 'a>) -> CallResult<'a> {
     let (text, bytes) = (c.text(0), to_bytes(c.str(0)));
     let digits = BASE64.encode(&bytes);
     if text.segments.len() < 2 || bytes.len() != text.text.len() {
@@ -188,17 +190,17 @@ fn decode_digits(encoding: &Encoding, text: &str) -> Result<String, String> {
 }
 
 /// No single value is to blame for a checksum, but the checksum of a placeholder is a placeholder.
-fn hash<'a, D: Digest>(c: &Call<'_, 'a>) -> Outcome<'a> {
+fn hash<'a, D: Digest>(c: &Call<'_, 'a>) -> CallResult<'a> {
     c.heap.spend(40 + c.str(0).len() / 4);
     let value = c.ok_str(HEXLOWER.encode(&D::digest(to_bytes(c.str(0)))))?;
-    Ok(if value.source.role > Role::Value {
+    Ok(if value.source.role > SourceRole::Value {
         value
     } else {
         value.data.at(c.site)
     })
 }
 
-fn escape<'a>(c: &Call<'_, 'a>, escape: fn(char) -> Option<String>) -> Outcome<'a> {
+fn escape<'a>(c: &Call<'_, 'a>, escape: fn(char) -> Option<String>) -> CallResult<'a> {
     let args: Vec<_> = c
         .args
         .iter()

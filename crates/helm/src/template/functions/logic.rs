@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use super::{Call, Data, Function, MapKind, Outcome, Value, function};
+use super::{Call, CallResult, Function, GoData, GoValue, MapKind, function};
 
 pub(super) const ALL: &[Function] = &[
     // The engine evaluates these itself; the table has only their parameters.
@@ -23,23 +23,23 @@ pub(super) const ALL: &[Function] = &[
         c.ok_bool(c.args[0].equals(&c.args[1]))
     }),
     function("all", "a*", |c| {
-        c.ok_bool(c.args.iter().all(Value::is_true))
+        c.ok_bool(c.args.iter().all(GoValue::is_true))
     }),
     function("any", "a*", |c| {
-        c.ok_bool(c.args.iter().any(Value::is_true))
+        c.ok_bool(c.args.iter().any(GoValue::is_true))
     }),
     function("default", "aa*", |c| {
         Ok(c.args
             .get(1)
             .copied()
-            .filter(Value::is_true)
+            .filter(GoValue::is_true)
             .unwrap_or(c.args[0]))
     }),
     function("coalesce", "a*", |c| {
         Ok(c.args
             .iter()
             .copied()
-            .find(Value::is_true)
+            .find(GoValue::is_true)
             .unwrap_or_default())
     }),
     function("ternary", "aab", |c| {
@@ -82,10 +82,10 @@ fn equals_any(c: &Call<'_, '_>) -> Result<bool, String> {
     let first = c.args[0];
     for other in &c.args[1..] {
         let is_equal = match (first.data, other.data) {
-            (Data::Nil, _)
-            | (_, Data::Nil)
-            | (Data::Bool(_), Data::Bool(_))
-            | (Data::Time(_), Data::Time(_)) => first.equals(other),
+            (GoData::Nil, _)
+            | (_, GoData::Nil)
+            | (GoData::Bool(_), GoData::Bool(_))
+            | (GoData::Time(_), GoData::Time(_)) => first.equals(other),
             _ => order(first, *other)?.is_eq(),
         };
         if is_equal {
@@ -95,15 +95,17 @@ fn equals_any(c: &Call<'_, '_>) -> Result<bool, String> {
     Ok(false)
 }
 
-fn compare<'a>(c: &Call<'_, 'a>, holds: fn(Ordering) -> bool) -> Outcome<'a> {
+fn compare<'a>(c: &Call<'_, 'a>, holds: fn(Ordering) -> bool) -> CallResult<'a> {
     c.ok_bool(holds(order(c.args[0], c.args[1])?))
 }
 
-fn order(a: Value<'_>, b: Value<'_>) -> Result<Ordering, String> {
+fn order(a: GoValue<'_>, b: GoValue<'_>) -> Result<Ordering, String> {
     match (a.data, b.data, a.as_int().zip(b.as_int())) {
         (_, _, Some((a, b))) => Ok(a.cmp(&b)),
-        (Data::Float(a), Data::Float(b), _) => Ok(a.partial_cmp(&b).unwrap_or(Ordering::Greater)),
-        (Data::Str(a), Data::Str(b), _) => Ok(a.text.cmp(b.text)),
+        (GoData::Float(a), GoData::Float(b), _) => {
+            Ok(a.partial_cmp(&b).unwrap_or(Ordering::Greater))
+        }
+        (GoData::Str(a), GoData::Str(b), _) => Ok(a.text.cmp(b.text)),
         _ if a.is_nil() || b.is_nil() || a.kind_name() == b.kind_name() => {
             Err("invalid type for comparison".to_owned())
         }

@@ -5,14 +5,17 @@ use std::cmp::Ordering;
 use seaworthy_base::value::SemVer;
 
 use super::patterns::version;
-use super::{Call, Data, Entry, Function, ListKind, MapKind, Outcome, Text, Value, function};
-use crate::glob::Glob;
+use super::{
+    Call, CallResult, Function, GoData, GoMapEntry, GoValue, ListKind, MapKind, TracedText,
+    function,
+};
+use crate::glob::FileGlob;
 use crate::template::StructType;
 use crate::template::yaml::to_yaml;
 
-pub(crate) fn method(receiver: &Value<'_>, name: &str) -> Option<&'static Function> {
+pub(crate) fn method(receiver: &GoValue<'_>, name: &str) -> Option<&'static Function> {
     let table = match receiver.data {
-        Data::Map(map) => match map.kind.get() {
+        GoData::Map(map) => match map.kind.get() {
             MapKind::Files => FILES,
             MapKind::Values(_) => VALUES,
             // The `.Values` of a subchart are also a plain map in the values of its parent.
@@ -20,8 +23,8 @@ pub(crate) fn method(receiver: &Value<'_>, name: &str) -> Option<&'static Functi
             MapKind::Struct(shape) if *shape == VERSION_TYPE => VERSION,
             _ => return None,
         },
-        Data::List(list) if list.kind == ListKind::Versions => API_VERSIONS,
-        Data::Time(_) => super::time::METHODS,
+        GoData::List(list) if list.kind == ListKind::Versions => API_VERSIONS,
+        GoData::Time(_) => super::time::METHODS,
         _ => return None,
     };
     table.iter().find(|method| method.name == name)
@@ -74,8 +77,8 @@ const FILES: &[Function] = &[
     }),
     function("Glob", "s", |c| {
         // Helm takes an invalid pattern as `**`.
-        let glob = Glob::parse(c.str(1), true);
-        let matches = |entry: &Entry<'_>| {
+        let glob = FileGlob::parse(c.str(1), true);
+        let matches = |entry: &GoMapEntry<'_>| {
             c.heap.spend_bytes(entry.key.len() * c.str(1).len())
                 && glob.as_ref().is_none_or(|glob| glob.matches(entry.key))
         };
@@ -88,15 +91,15 @@ const FILES: &[Function] = &[
     function("AsSecrets", "", |c| by_base_name(c, false)),
 ];
 
-fn file<'a>(c: &Call<'_, 'a>) -> Value<'a> {
+fn file<'a>(c: &Call<'_, 'a>) -> GoValue<'a> {
     c.map(0).get(c.str(1)).unwrap_or_else(|| c.map(0).zero())
 }
 
-fn whole<'a>(c: &Call<'_, 'a>, text: &Text<'a>) -> Value<'a> {
+fn whole<'a>(c: &Call<'_, 'a>, text: &TracedText<'a>) -> GoValue<'a> {
     c.heap.slice(text, 0..text.text.len())
 }
 
-fn by_base_name<'a>(c: &Call<'_, 'a>, as_text: bool) -> Outcome<'a> {
+fn by_base_name<'a>(c: &Call<'_, 'a>, as_text: bool) -> CallResult<'a> {
     let entries = c
         .map(0)
         .snapshot()
@@ -108,7 +111,7 @@ fn by_base_name<'a>(c: &Call<'_, 'a>, as_text: bool) -> Outcome<'a> {
             } else {
                 entry.value
             };
-            Entry::new(entry.key.rsplit('/').next().unwrap_or_default(), value)
+            GoMapEntry::new(entry.key.rsplit('/').next().unwrap_or_default(), value)
         });
     Ok(c.heap
         .text(&to_yaml(c.heap, c.ok_map(MapKind::Any, entries)?, false)))
@@ -120,7 +123,7 @@ static VERSION_TYPE: StructType = StructType {
 };
 
 const VERSION: &[Function] = &[
-    function("Compare", "v", |c| c.ok(Data::Int(compare(c)? as i64))),
+    function("Compare", "v", |c| c.ok(GoData::Int(compare(c)? as i64))),
     function("LessThan", "v", |c| c.ok_bool(compare(c)?.is_lt())),
     function("LessThanEqual", "v", |c| c.ok_bool(compare(c)?.is_le())),
     function("GreaterThan", "v", |c| c.ok_bool(compare(c)?.is_gt())),
@@ -134,11 +137,11 @@ const VERSION: &[Function] = &[
 pub(super) fn version_object<'a>(
     c: &Call<'_, 'a>,
     version: &SemVer,
-    original: Value<'a>,
-) -> Outcome<'a> {
+    original: GoValue<'a>,
+) -> CallResult<'a> {
     let [major, minor, patch] = version
         .numbers
-        .map(|number| c.ok(Data::Int64(number as i64)));
+        .map(|number| c.ok(GoData::Int64(number as i64)));
     let fields = [
         ("Major", major?),
         ("Minor", minor?),
@@ -164,7 +167,7 @@ fn compare(c: &Call<'_, '_>) -> Result<Ordering, String> {
     Ok(version_at(c, 0)?.compare(&version_at(c, 1)?))
 }
 
-fn increment<'a>(c: &Call<'_, 'a>, part: usize) -> Outcome<'a> {
+fn increment<'a>(c: &Call<'_, 'a>, part: usize) -> CallResult<'a> {
     let SemVer {
         mut numbers,
         prerelease,

@@ -21,8 +21,8 @@ use rustc_hash::FxHashMap;
 use seaworthy_base::value::pattern::{Regex, Size};
 
 use super::{
-    Data, Entry, Heap, ListKind, Map, MapKind, Role, Source, Text, TextBuilder, Value, format,
-    json, text,
+    GoData, GoMap, GoMapEntry, GoValue, Heap, ListKind, MapKind, SourceRole, TextBuilder,
+    TextSource, TracedText, format, json, text,
 };
 
 /// The size of a pattern, and the result of compiling it.
@@ -40,8 +40,8 @@ pub(crate) enum Dialect {
     ArgoCd,
 }
 
-type Outcome<'a> = Result<Value<'a>, String>;
-type Run = for<'c, 'a> fn(&Call<'c, 'a>) -> Outcome<'a>;
+type CallResult<'a> = Result<GoValue<'a>, String>;
+type Implementation = for<'c, 'a> fn(&Call<'c, 'a>) -> CallResult<'a>;
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Function {
@@ -51,10 +51,10 @@ pub(crate) struct Function {
     pub dialect: Option<Dialect>,
     /// One letter per parameter (see [`Function::type_name`]). A final `*` repeats the last one any number of times.
     parameters: &'static str,
-    pub(super) run: Run,
+    pub(super) run: Implementation,
 }
 
-const fn function(name: &'static str, parameters: &'static str, run: Run) -> Function {
+const fn function(name: &'static str, parameters: &'static str, run: Implementation) -> Function {
     Function {
         name,
         dialect: None,
@@ -163,13 +163,13 @@ pub(crate) struct Effects {
 pub(super) struct Call<'c, 'a> {
     pub heap: &'a Heap,
     pub effects: &'c Effects,
-    pub args: &'c [Value<'a>],
+    pub args: &'c [GoValue<'a>],
     /// The location of the call.
-    pub site: Source,
+    pub site: TextSource,
 }
 
 impl<'a> Call<'_, 'a> {
-    fn text(&self, index: usize) -> Text<'a> {
+    fn text(&self, index: usize) -> TracedText<'a> {
         self.args[index].as_text().unwrap_or_default()
     }
 
@@ -181,14 +181,14 @@ impl<'a> Call<'_, 'a> {
         self.args[index].as_int().unwrap_or_default()
     }
 
-    fn map(&self, index: usize) -> &'a Map<'a> {
+    fn map(&self, index: usize) -> &'a GoMap<'a> {
         match self.args[index].data {
-            Data::Map(map) => map,
+            GoData::Map(map) => map,
             _ => self.heap.empty_map(),
         }
     }
 
-    fn items(&self, index: usize) -> Result<&'a [Value<'a>], String> {
+    fn items(&self, index: usize) -> Result<&'a [GoValue<'a>], String> {
         let value = self.args[index];
         value
             .as_list()
@@ -196,36 +196,36 @@ impl<'a> Call<'_, 'a> {
     }
 
     /// Sprig's conversion to a string.
-    fn to_text(&self, value: Value<'a>) -> Text<'a> {
+    fn to_text(&self, value: GoValue<'a>) -> TracedText<'a> {
         match value.data {
-            Data::Bytes(bytes) => Text::new(bytes.text, value.source),
+            GoData::Bytes(bytes) => TracedText::new(bytes.text, value.source),
             _ if self.heap.spend_walk(value, 0) => format::display(self.heap, value),
-            _ => Text::default(),
+            _ => TracedText::default(),
         }
     }
 
     /// Returns a computed result. It leads to the value that it was computed from, or else to the call.
-    fn ok(&self, data: Data<'a>) -> Outcome<'a> {
+    fn ok(&self, data: GoData<'a>) -> CallResult<'a> {
         let best = self
             .args
             .iter()
             .map(|arg| arg.source)
             .max_by_key(|source| source.role);
         Ok(data.at(best
-            .filter(|source| source.role >= Role::Value)
-            .map_or(self.site, Source::derived)))
+            .filter(|source| source.role >= SourceRole::Value)
+            .map_or(self.site, TextSource::derived)))
     }
 
-    fn ok_bool(&self, value: bool) -> Outcome<'a> {
-        self.ok(Data::Bool(value))
+    fn ok_bool(&self, value: bool) -> CallResult<'a> {
+        self.ok(GoData::Bool(value))
     }
 
-    fn ok_str(&self, text: impl AsRef<str>) -> Outcome<'a> {
+    fn ok_str(&self, text: impl AsRef<str>) -> CallResult<'a> {
         self.ok(self.heap.string(text.as_ref()).data)
     }
 
     /// Returns a string whose pieces keep their sources.
-    fn ok_text(&self, write: impl FnOnce(&mut TextBuilder)) -> Outcome<'a> {
+    fn ok_text(&self, write: impl FnOnce(&mut TextBuilder)) -> CallResult<'a> {
         let mut out = TextBuilder::default();
         write(&mut out);
         if out.text.is_empty() {
@@ -236,17 +236,25 @@ impl<'a> Call<'_, 'a> {
     }
 
     /// A slice of a string argument, with its sources.
-    fn part(&self, index: usize, part: &str) -> Value<'a> {
+    fn part(&self, index: usize, part: &str) -> GoValue<'a> {
         let text = self.text(index);
         self.heap.slice(&text, text.range_of(part))
     }
 
-    fn ok_list(&self, kind: ListKind, items: impl IntoIterator<Item = Value<'a>>) -> Outcome<'a> {
+    fn ok_list(
+        &self,
+        kind: ListKind,
+        items: impl IntoIterator<Item = GoValue<'a>>,
+    ) -> CallResult<'a> {
         Ok(self.heap.list(kind, items).at(self.site))
     }
 
-    fn ok_map(&self, kind: MapKind, entries: impl IntoIterator<Item = Entry<'a>>) -> Outcome<'a> {
-        Ok(Data::Map(self.heap.map(kind, entries)).at(self.site))
+    fn ok_map(
+        &self,
+        kind: MapKind,
+        entries: impl IntoIterator<Item = GoMapEntry<'a>>,
+    ) -> CallResult<'a> {
+        Ok(GoData::Map(self.heap.map(kind, entries)).at(self.site))
     }
 
     /// An argument that says how many bytes to make; 0 if the budget does not allow them.

@@ -1,14 +1,14 @@
 //! Conversions and arithmetic. Integers wrap around, as in Go.
 
-use super::{Call, Data, Function, ListKind, Outcome, Value, function};
+use super::{Call, CallResult, Function, GoData, GoValue, ListKind, function};
 use crate::template::lex;
 
 pub(super) const ALL: &[Function] = &[
-    function("int", "a", |c| c.ok(Data::Int(to_int(c.args[0])))),
-    function("int64", "a", |c| c.ok(Data::Int64(to_int(c.args[0])))),
-    function("float64", "a", |c| c.ok(Data::Float(to_float(c.args[0])))),
+    function("int", "a", |c| c.ok(GoData::Int(to_int(c.args[0])))),
+    function("int64", "a", |c| c.ok(GoData::Int64(to_int(c.args[0])))),
+    function("float64", "a", |c| c.ok(GoData::Float(to_float(c.args[0])))),
     function("atoi", "s", |c| {
-        c.ok(Data::Int(
+        c.ok(GoData::Int(
             c.str(0)
                 .parse::<i128>()
                 .unwrap_or_default()
@@ -16,12 +16,12 @@ pub(super) const ALL: &[Function] = &[
         ))
     }),
     function("toDecimal", "a", |c| {
-        c.ok(Data::Int64(
+        c.ok(GoData::Int64(
             i64::from_str_radix(c.to_text(c.args[0]).text, 8).unwrap_or_default(),
         ))
     }),
     function("add1", "a", |c| {
-        c.ok(Data::Int64(to_int(c.args[0]).wrapping_add(1)))
+        c.ok(GoData::Int64(to_int(c.args[0]).wrapping_add(1)))
     }),
     function("add", "a*", |c| integers(c, i64::wrapping_add)),
     function("sub", "aa", |c| integers(c, i64::wrapping_sub)),
@@ -31,7 +31,7 @@ pub(super) const ALL: &[Function] = &[
     function("max biggest", "aa*", |c| integers(c, i64::max)),
     function("min", "aa*", |c| integers(c, i64::min)),
     function("add1f", "a", |c| {
-        c.ok(Data::Float(add(to_float(c.args[0]), 1.0)))
+        c.ok(GoData::Float(add(to_float(c.args[0]), 1.0)))
     }),
     function("addf", "a*", |c| floats(c, add)),
     function("subf", "aa*", |c| floats(c, |a, b| add(a, -b))),
@@ -47,10 +47,10 @@ pub(super) const ALL: &[Function] = &[
     function("maxf", "aa*", |c| floats(c, f64::max)),
     function("minf", "aa*", |c| floats(c, f64::min)),
     function("floor", "a", |c| {
-        c.ok(Data::Float(to_float(c.args[0]).floor()))
+        c.ok(GoData::Float(to_float(c.args[0]).floor()))
     }),
     function("ceil", "a", |c| {
-        c.ok(Data::Float(to_float(c.args[0]).ceil()))
+        c.ok(GoData::Float(to_float(c.args[0]).ceil()))
     }),
     function("round", "aif*", |c| {
         let scale = 10_f64.powf(c.int(1) as f64);
@@ -58,7 +58,7 @@ pub(super) const ALL: &[Function] = &[
             to_float(c.args[0]) * scale,
             c.args.get(2).copied().map_or(0.5, to_float),
         );
-        c.ok(Data::Float(
+        c.ok(GoData::Float(
             if scaled.fract() >= threshold {
                 scaled.ceil()
             } else {
@@ -69,25 +69,25 @@ pub(super) const ALL: &[Function] = &[
     function("until", "i", |c| {
         c.ok_list(
             ListKind::Ints,
-            steps(0, c.int(0), c.int(0).signum()).map(|number| Data::Int(number).into()),
+            steps(0, c.int(0), c.int(0).signum()).map(|number| GoData::Int(number).into()),
         )
     }),
     function("untilStep", "iii", |c| {
         c.ok_list(
             ListKind::Ints,
-            steps(c.int(0), c.int(1), c.int(2)).map(|number| Data::Int(number).into()),
+            steps(c.int(0), c.int(1), c.int(2)).map(|number| GoData::Int(number).into()),
         )
     }),
     function("seq", "i*", seq),
 ];
 
 /// Converts as `github.com/spf13/cast` does; 0 if it cannot.
-pub(super) fn to_int(value: Value<'_>) -> i64 {
+pub(super) fn to_int(value: GoValue<'_>) -> i64 {
     match value.data {
-        Data::Bool(value) => value.into(),
-        Data::Float(number) if number.abs() < -(i64::MIN as f64) => number as i64,
-        Data::Float(_) => i64::MIN,
-        Data::Str(text) => {
+        GoData::Bool(value) => value.into(),
+        GoData::Float(number) if number.abs() < -(i64::MIN as f64) => number as i64,
+        GoData::Float(_) => i64::MIN,
+        GoData::Str(text) => {
             let whole = text
                 .text
                 .strip_suffix('0')
@@ -98,10 +98,10 @@ pub(super) fn to_int(value: Value<'_>) -> i64 {
     }
 }
 
-fn to_float(value: Value<'_>) -> f64 {
+fn to_float(value: GoValue<'_>) -> f64 {
     match value.data {
-        Data::Float(number) => number,
-        Data::Str(text) => text
+        GoData::Float(number) => number,
+        GoData::Str(text) => text
             .text
             .parse()
             .ok()
@@ -111,8 +111,8 @@ fn to_float(value: Value<'_>) -> f64 {
     }
 }
 
-fn integers<'a>(c: &Call<'_, 'a>, combine: fn(i64, i64) -> i64) -> Outcome<'a> {
-    c.ok(Data::Int64(
+fn integers<'a>(c: &Call<'_, 'a>, combine: fn(i64, i64) -> i64) -> CallResult<'a> {
+    c.ok(GoData::Int64(
         c.args
             .iter()
             .copied()
@@ -122,7 +122,7 @@ fn integers<'a>(c: &Call<'_, 'a>, combine: fn(i64, i64) -> i64) -> Outcome<'a> {
     ))
 }
 
-fn divide<'a>(c: &Call<'_, 'a>, combine: fn(i64, i64) -> i64) -> Outcome<'a> {
+fn divide<'a>(c: &Call<'_, 'a>, combine: fn(i64, i64) -> i64) -> CallResult<'a> {
     if to_int(c.args[1]) == 0 {
         Err("runtime error: integer divide by zero".to_owned())
     } else {
@@ -130,9 +130,9 @@ fn divide<'a>(c: &Call<'_, 'a>, combine: fn(i64, i64) -> i64) -> Outcome<'a> {
     }
 }
 
-fn floats<'a>(c: &Call<'_, 'a>, combine: fn(f64, f64) -> f64) -> Outcome<'a> {
+fn floats<'a>(c: &Call<'_, 'a>, combine: fn(f64, f64) -> f64) -> CallResult<'a> {
     c.heap.spend(16 * c.args.len());
-    c.ok(Data::Float(
+    c.ok(GoData::Float(
         c.args
             .iter()
             .copied()
@@ -181,7 +181,7 @@ fn steps(start: i64, stop: i64, step: i64) -> impl Iterator<Item = i64> {
     numbers.take_while(move |number| step != 0 && stop.cmp(number) == step.cmp(&0))
 }
 
-fn seq<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
+fn seq<'a>(c: &Call<'_, 'a>) -> CallResult<'a> {
     let (start, step, end) = match c.args.len() {
         1 => (1, None, c.int(0)),
         2 => (c.int(0), None, c.int(1)),

@@ -9,7 +9,7 @@ use seaworthy_base::value::pattern::{
 use seaworthy_base::value::{Constraint, SemVer};
 
 use super::methods::version_object;
-use super::{Call, Function, ListKind, Outcome, function};
+use super::{Call, CallResult, Function, ListKind, function};
 
 pub(super) const ALL: &[Function] = &[
     function("regexMatch", "ss", |c| {
@@ -96,7 +96,7 @@ fn pay_for_match(c: &Call<'_, '_>) -> bool {
     c.heap.spend(4 + c.str(1).len() / 1024)
 }
 
-fn replace<'a>(c: &Call<'_, 'a>, expands: bool) -> Outcome<'a> {
+fn replace<'a>(c: &Call<'_, 'a>, expands: bool) -> CallResult<'a> {
     let (regex, text, mut from) = (compiled(c)?, c.text(1), 0);
     let references = c.str(2).matches('$').count();
     c.ok_text(|out| {
@@ -122,7 +122,7 @@ fn replace<'a>(c: &Call<'_, 'a>, expands: bool) -> Outcome<'a> {
     })
 }
 
-fn split<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
+fn split<'a>(c: &Call<'_, 'a>) -> CallResult<'a> {
     let (regex, text, most) = (compiled(c)?, c.str(1), c.int(2) as usize);
     if most == 0 {
         return c.ok_list(ListKind::Nil, []);

@@ -4,7 +4,7 @@ use data_encoding::BASE64;
 
 use super::encoding::decode_base64;
 use super::text::to_bytes;
-use super::{Call, Data, Function, MapKind, Outcome, Role, Value, function};
+use super::{Call, CallResult, Function, GoData, GoValue, MapKind, SourceRole, function};
 use crate::template::StructType;
 
 const ALPHANUMERIC: &[u8] = b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
@@ -37,7 +37,7 @@ pub(super) const ALL: &[Function] = &[
         if c.int(1) <= c.int(0) {
             return Err("invalid argument to Intn".to_owned());
         }
-        Ok(Data::Int(c.int(0)).at(c.site.with_role(Role::Random)))
+        Ok(GoData::Int(c.int(0)).at(c.site.with_role(SourceRole::Random)))
     }),
     function("uuidv4", "", |c| {
         random(
@@ -103,8 +103,11 @@ pub(super) const ALL: &[Function] = &[
     }),
 ];
 
-fn random<'a>(c: &Call<'_, 'a>, text: &str) -> Outcome<'a> {
-    Ok(c.heap.string(text).data.at(c.site.with_role(Role::Random)))
+fn random<'a>(c: &Call<'_, 'a>, text: &str) -> CallResult<'a> {
+    Ok(c.heap
+        .string(text)
+        .data
+        .at(c.site.with_role(SourceRole::Random)))
 }
 
 /// Draws characters with Knuth's linear congruential generator.
@@ -122,7 +125,7 @@ fn bcrypt(c: &Call<'_, '_>) -> String {
     format!("$2a$10${}", draw(c, ALPHANUMERIC, 53))
 }
 
-fn pem<'a>(c: &Call<'_, 'a>, label: &str, lines: usize) -> Outcome<'a> {
+fn pem<'a>(c: &Call<'_, 'a>, label: &str, lines: usize) -> CallResult<'a> {
     let body: String = (0..lines)
         .map(|_| draw(c, ALPHANUMERIC, 64) + "\n")
         .collect();
@@ -135,7 +138,7 @@ fn pem<'a>(c: &Call<'_, 'a>, label: &str, lines: usize) -> Outcome<'a> {
     )
 }
 
-fn generate<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
+fn generate<'a>(c: &Call<'_, 'a>) -> CallResult<'a> {
     let given = c.args.last().copied().filter(|key| key.as_str().is_some());
     Ok(certificate(
         c,
@@ -144,7 +147,7 @@ fn generate<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
     ))
 }
 
-fn certificate<'a>(c: &Call<'_, 'a>, cert: Value<'a>, key: Value<'a>) -> Value<'a> {
+fn certificate<'a>(c: &Call<'_, 'a>, cert: GoValue<'a>, key: GoValue<'a>) -> GoValue<'a> {
     c.heap.object(
         MapKind::Struct(&CERTIFICATE),
         [("Cert", cert), ("Key", key)],

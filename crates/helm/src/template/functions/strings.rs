@@ -2,8 +2,8 @@
 
 use super::text::{from_bytes, to_bytes};
 use super::{
-    Call, Entry, Function, ListKind, MapKind, Outcome, Role, Text, TextBuilder, Value, format,
-    function,
+    Call, CallResult, Function, GoMapEntry, GoValue, ListKind, MapKind, SourceRole, TextBuilder,
+    TracedText, format, function,
 };
 
 pub(super) const ALL: &[Function] = &[
@@ -112,7 +112,7 @@ pub(super) const ALL: &[Function] = &[
         } else {
             to_strings(c, c.args[0])
         };
-        items.sort_by_key(Value::as_str);
+        items.sort_by_key(GoValue::as_str);
         c.ok_list(ListKind::Strings, items)
     }),
 ];
@@ -127,12 +127,12 @@ pub(super) fn print(c: &Call<'_, '_>, out: &mut TextBuilder, is_line: bool) {
     out.push_str(if is_line { "\n" } else { "" });
 }
 
-fn to_string<'a>(c: &Call<'_, 'a>, value: Value<'a>) -> Value<'a> {
+fn to_string<'a>(c: &Call<'_, 'a>, value: GoValue<'a>) -> GoValue<'a> {
     let text = c.to_text(value);
     c.heap.slice(&text, 0..text.text.len())
 }
 
-fn to_strings<'a>(c: &Call<'_, 'a>, value: Value<'a>) -> Vec<Value<'a>> {
+fn to_strings<'a>(c: &Call<'_, 'a>, value: GoValue<'a>) -> Vec<GoValue<'a>> {
     let items = value.as_list().unwrap_or(std::slice::from_ref(&value));
     items
         .iter()
@@ -142,7 +142,7 @@ fn to_strings<'a>(c: &Call<'_, 'a>, value: Value<'a>) -> Vec<Value<'a>> {
 }
 
 /// Writes the arguments that are not nil, with spaces between them.
-fn spaced<'a>(c: &Call<'_, 'a>, write: fn(&mut TextBuilder, &Text<'_>)) -> Outcome<'a> {
+fn spaced<'a>(c: &Call<'_, 'a>, write: fn(&mut TextBuilder, &TracedText<'_>)) -> CallResult<'a> {
     c.ok_text(|out| {
         for (index, value) in c.args.iter().filter(|value| !value.is_nil()).enumerate() {
             out.push_str(if index > 0 { " " } else { "" });
@@ -151,20 +151,20 @@ fn spaced<'a>(c: &Call<'_, 'a>, write: fn(&mut TextBuilder, &Text<'_>)) -> Outco
     })
 }
 
-fn indent<'a>(c: &Call<'_, 'a>, starts_line: bool) -> Outcome<'a> {
+fn indent<'a>(c: &Call<'_, 'a>, starts_line: bool) -> CallResult<'a> {
     let (text, padding) = (c.text(1), format!("\n{}", " ".repeat(c.size(0, 1)?)));
     c.ok_text(|out| {
         for (index, line) in text.text.split('\n').enumerate() {
             out.push_from(
                 &padding[usize::from(index == 0 && !starts_line)..],
-                c.site.with_role(c.site.role.min(Role::Indent)),
+                c.site.with_role(c.site.role.min(SourceRole::Indent)),
             );
             out.push_range(&text, text.range_of(line));
         }
     })
 }
 
-fn cut<'a>(c: &Call<'_, 'a>, index: usize, start: i64, end: i64) -> Outcome<'a> {
+fn cut<'a>(c: &Call<'_, 'a>, index: usize, start: i64, end: i64) -> CallResult<'a> {
     let (text, range) = (c.str(index), start as usize..end as usize);
     let bytes = to_bytes(text);
     match (text.get(range.clone()), bytes.get(range)) {
@@ -176,7 +176,7 @@ fn cut<'a>(c: &Call<'_, 'a>, index: usize, start: i64, end: i64) -> Outcome<'a> 
     }
 }
 
-fn replace<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
+fn replace<'a>(c: &Call<'_, 'a>) -> CallResult<'a> {
     let (text, mut from) = (c.text(2), 0);
     c.ok_text(|out| {
         for (at, old) in text.text.match_indices(c.str(0)) {
@@ -189,7 +189,7 @@ fn replace<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
 }
 
 /// Go's `strings.SplitN` of an argument at the first argument.
-fn split<'a>(c: &Call<'_, 'a>, index: usize, most: i64) -> Vec<Value<'a>> {
+fn split<'a>(c: &Call<'_, 'a>, index: usize, most: i64) -> Vec<GoValue<'a>> {
     let (separator, most) = (c.str(0), usize::try_from(most).unwrap_or(usize::MAX));
     // Rust also splits before the first and after the last character at an empty separator.
     let parts = c.str(index).splitn(
@@ -203,11 +203,11 @@ fn split<'a>(c: &Call<'_, 'a>, index: usize, most: i64) -> Vec<Value<'a>> {
         .collect()
 }
 
-fn numbered<'a>(c: &Call<'_, 'a>, parts: Vec<Value<'a>>) -> Outcome<'a> {
+fn numbered<'a>(c: &Call<'_, 'a>, parts: Vec<GoValue<'a>>) -> CallResult<'a> {
     let entries = parts
         .into_iter()
         .enumerate()
-        .map(|(index, part)| Entry::new(c.heap.alloc_str(&format!("_{index}")), part));
+        .map(|(index, part)| GoMapEntry::new(c.heap.alloc_str(&format!("_{index}")), part));
     c.ok_map(MapKind::Strings, entries)
 }
 
@@ -225,7 +225,13 @@ fn abbreviate(text: &[u8], offset: i64, width: i64) -> String {
     }
 }
 
-fn wrap(out: &mut TextBuilder, text: &Text<'_>, width: i64, separator: &str, cuts_words: bool) {
+fn wrap(
+    out: &mut TextBuilder,
+    text: &TracedText<'_>,
+    width: i64,
+    separator: &str,
+    cuts_words: bool,
+) {
     let (mut rest, width) = (text.text.as_bytes(), width.max(1) as usize);
     let is_space = |byte: &u8| *byte == b' ';
     while rest.len() > width {

@@ -5,7 +5,7 @@ use jiff::fmt::strtime;
 use jiff::tz::TimeZone;
 use seaworthy_base::value::duration;
 
-use super::{Call, Data, Dialect, Function, Outcome, Role, Value, function};
+use super::{Call, CallResult, Dialect, Function, GoData, GoValue, SourceRole, function};
 
 /// 20,000 days after 1970-01-01.
 const NOW: i64 = 20_000 * 86_400;
@@ -15,7 +15,7 @@ const SECOND: i64 = 1_000_000_000;
 
 pub(super) const ALL: &[Function] = &[
     function("now", "", |c| {
-        Ok(Data::Time(NOW).at(c.site.with_role(Role::Random)))
+        Ok(GoData::Time(NOW).at(c.site.with_role(SourceRole::Random)))
     }),
     function("date", "sa", |c| format_date(c, c.str(0), 1, "UTC")),
     function("dateInZone date_in_zone", "sas", |c| {
@@ -26,10 +26,10 @@ pub(super) const ALL: &[Function] = &[
         format_date(c, "2006-01-02", 0, c.str(1))
     }),
     function("toDate", "ss", |c| {
-        c.ok(Data::Time(parse(c).unwrap_or(ZERO)))
+        c.ok(GoData::Time(parse(c).unwrap_or(ZERO)))
     }),
     function("mustToDate", "ss", |c| {
-        c.ok(Data::Time(parse(c).ok_or_else(|| {
+        c.ok(GoData::Time(parse(c).ok_or_else(|| {
             format!("parsing time {:?} as {:?}", c.str(1), c.str(0))
         })?))
     }),
@@ -48,15 +48,15 @@ pub(super) const ALL: &[Function] = &[
     }),
     function("duration", "a", |c| {
         let seconds = match c.args[0].data {
-            Data::Str(text) => text.text.parse().unwrap_or_default(),
-            Data::Int64(seconds) => seconds,
+            GoData::Str(text) => text.text.parse().unwrap_or_default(),
+            GoData::Int64(seconds) => seconds,
             _ => 0,
         };
         c.ok_str(duration_text(seconds.wrapping_mul(SECOND)))
     }),
     function("durationRound", "a", round),
     function("mustToDuration", "a", |c| {
-        c.ok(Data::Duration(
+        c.ok(GoData::Duration(
             nanos(c.args[0]).ok_or("could not parse duration")?,
         ))
     })
@@ -78,15 +78,15 @@ pub(super) const METHODS: &[Function] = &[
     function("String", "", |c| c.ok_str(time_text(seconds(c.args[0])))),
     function("UTC", "", |c| Ok(c.args[0])),
     function("Local", "", |c| Ok(c.args[0])),
-    function("Unix", "", |c| c.ok(Data::Int64(seconds(c.args[0])))),
+    function("Unix", "", |c| c.ok(GoData::Int64(seconds(c.args[0])))),
     function("UnixMilli", "", |c| {
-        c.ok(Data::Int64(seconds(c.args[0]).wrapping_mul(1000)))
+        c.ok(GoData::Int64(seconds(c.args[0]).wrapping_mul(1000)))
     }),
     function("UnixNano", "", |c| {
-        c.ok(Data::Int64(seconds(c.args[0]).wrapping_mul(SECOND)))
+        c.ok(GoData::Int64(seconds(c.args[0]).wrapping_mul(SECOND)))
     }),
     function("Year", "", |c| {
-        c.ok(Data::Int(
+        c.ok(GoData::Int(
             format("2006", seconds(c.args[0]), "UTC")
                 .parse()
                 .unwrap_or_default(),
@@ -127,9 +127,9 @@ pub(crate) fn duration_text(nanos: i64) -> String {
     }
 }
 
-fn seconds(value: Value<'_>) -> i64 {
+fn seconds(value: GoValue<'_>) -> i64 {
     match value.data {
-        Data::Time(seconds) => seconds,
+        GoData::Time(seconds) => seconds,
         _ => value.as_int().unwrap_or(NOW),
     }
 }
@@ -175,7 +175,7 @@ fn format(layout: &str, time: i64, zone: &str) -> String {
     strtime::format(directives(layout, time.offset().is_zero()), &time).unwrap_or_default()
 }
 
-fn format_date<'a>(c: &Call<'_, 'a>, layout: &str, time: usize, zone: &str) -> Outcome<'a> {
+fn format_date<'a>(c: &Call<'_, 'a>, layout: &str, time: usize, zone: &str) -> CallResult<'a> {
     c.heap.spend(100 + 4 * layout.len());
     c.ok_str(format(layout, seconds(c.args[time]), zone))
 }
@@ -198,17 +198,19 @@ fn parse(c: &Call<'_, '_>) -> Option<i64> {
     )
 }
 
-fn modify<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
+fn modify<'a>(c: &Call<'_, 'a>) -> CallResult<'a> {
     let change = duration::seconds(c.str(0))
         .ok_or_else(|| format!("time: invalid duration {:?}", c.str(0)))?;
-    c.ok(Data::Time(seconds(c.args[1]).saturating_add(change as i64)))
+    c.ok(GoData::Time(
+        seconds(c.args[1]).saturating_add(change as i64),
+    ))
 }
 
-fn round<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
+fn round<'a>(c: &Call<'_, 'a>) -> CallResult<'a> {
     let seconds = match c.args[0].data {
-        Data::Str(text) => duration::seconds(text.text).unwrap_or_default(),
-        Data::Int64(nanos) => nanos as f64 / 1e9,
-        Data::Time(time) => NOW.saturating_sub(time) as f64,
+        GoData::Str(text) => duration::seconds(text.text).unwrap_or_default(),
+        GoData::Int64(nanos) => nanos as f64 / 1e9,
+        GoData::Time(time) => NOW.saturating_sub(time) as f64,
         _ => 0.0,
     };
     let units = [
@@ -227,31 +229,31 @@ fn round<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
 }
 
 /// A duration, its text, or a number of seconds.
-fn nanos(value: Value<'_>) -> Option<i64> {
+fn nanos(value: GoValue<'_>) -> Option<i64> {
     let seconds = match value.data {
-        Data::Duration(nanos) => return Some(nanos),
-        Data::Str(text) => {
+        GoData::Duration(nanos) => return Some(nanos),
+        GoData::Str(text) => {
             duration::seconds(text.text.trim()).or_else(|| text.text.trim().parse().ok())?
         }
-        Data::Float(seconds) => seconds,
+        GoData::Float(seconds) => seconds,
         _ => value.as_int()? as f64,
     };
     (seconds.abs() < 9.2e9).then(|| (seconds * 1e9).round() as i64)
 }
 
-fn whole_units<'a>(c: &Call<'_, 'a>, unit_nanos: i64) -> Outcome<'a> {
-    c.ok(Data::Int64(
+fn whole_units<'a>(c: &Call<'_, 'a>, unit_nanos: i64) -> CallResult<'a> {
+    c.ok(GoData::Int64(
         nanos(c.args[0]).unwrap_or_default() / unit_nanos,
     ))
 }
 
-fn units<'a>(c: &Call<'_, 'a>, unit_seconds: i64) -> Outcome<'a> {
-    c.ok(Data::Float(
+fn units<'a>(c: &Call<'_, 'a>, unit_seconds: i64) -> CallResult<'a> {
+    c.ok(GoData::Float(
         nanos(c.args[0]).unwrap_or_default() as f64 / (unit_seconds * SECOND) as f64,
     ))
 }
 
-fn to_multiple<'a>(c: &Call<'_, 'a>, rounds: bool) -> Outcome<'a> {
+fn to_multiple<'a>(c: &Call<'_, 'a>, rounds: bool) -> CallResult<'a> {
     let (length, unit) = (
         nanos(c.args[0]).unwrap_or_default(),
         nanos(c.args[1]).unwrap_or(1).max(1),
@@ -261,5 +263,5 @@ fn to_multiple<'a>(c: &Call<'_, 'a>, rounds: bool) -> Outcome<'a> {
     } else {
         0
     });
-    c.ok(Data::Duration(length - length % unit))
+    c.ok(GoData::Duration(length - length % unit))
 }

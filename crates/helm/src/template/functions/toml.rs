@@ -3,8 +3,8 @@
 use toml::de::{DeTable, DeValue};
 
 use super::{
-    Call, Data, Dialect, Entry, Function, ListKind, MapKind, Outcome, TextBuilder, Value, format,
-    function, json,
+    Call, CallResult, Dialect, Function, GoData, GoMapEntry, GoValue, ListKind, MapKind,
+    TextBuilder, format, function, json,
 };
 
 pub(super) const ALL: &[Function] = &[
@@ -30,13 +30,13 @@ pub(super) const ALL: &[Function] = &[
     }),
 ];
 
-fn decode<'a>(c: &Call<'_, 'a>, value: &DeValue<'_>) -> Outcome<'a> {
+fn decode<'a>(c: &Call<'_, 'a>, value: &DeValue<'_>) -> CallResult<'a> {
     match value {
         DeValue::String(text) => c.ok_str(text),
-        DeValue::Integer(number) => c.ok(Data::Int64(
+        DeValue::Integer(number) => c.ok(GoData::Int64(
             i64::from_str_radix(number.as_str(), number.radix()).unwrap_or_default(),
         )),
-        DeValue::Float(number) => c.ok(Data::Float(number.as_str().parse().unwrap_or_default())),
+        DeValue::Float(number) => c.ok(GoData::Float(number.as_str().parse().unwrap_or_default())),
         DeValue::Boolean(value) => c.ok_bool(*value),
         DeValue::Datetime(time) => c.ok_str(time.to_string()),
         DeValue::Array(items) => c.ok_list(
@@ -46,14 +46,14 @@ fn decode<'a>(c: &Call<'_, 'a>, value: &DeValue<'_>) -> Outcome<'a> {
         DeValue::Table(table) => {
             let entries = table.iter().flat_map(|(key, value)| {
                 decode(c, value.get_ref())
-                    .map(|value| Entry::new(c.heap.alloc_str(key.get_ref()), value))
+                    .map(|value| GoMapEntry::new(c.heap.alloc_str(key.get_ref()), value))
             });
             c.ok_map(MapKind::Any, entries)
         }
     }
 }
 
-fn encode<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
+fn encode<'a>(c: &Call<'_, 'a>) -> CallResult<'a> {
     let mut out = TextBuilder::default();
     match c.args[0] {
         value if value.as_map().is_some() => table(c, &mut out, value, "", 0)?,
@@ -63,7 +63,7 @@ fn encode<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
 }
 
 /// Whether it is written under headers: a table, or a list of tables.
-fn has_header(value: Value<'_>) -> bool {
+fn has_header(value: GoValue<'_>) -> bool {
     value.as_map().is_some()
         || value.is_true()
             && value
@@ -72,7 +72,7 @@ fn has_header(value: Value<'_>) -> bool {
 }
 
 /// The keys as TOML writes them, with the values that are not nil. Tables come last.
-fn members(value: Value<'_>) -> Vec<(String, Value<'_>)> {
+fn members(value: GoValue<'_>) -> Vec<(String, GoValue<'_>)> {
     let mut entries = value.as_map().map(|map| map.snapshot()).unwrap_or_default();
     entries.retain(|entry| !entry.value.is_nil());
     entries.sort_by_cached_key(|entry| has_header(entry.value));
@@ -98,7 +98,7 @@ fn members(value: Value<'_>) -> Vec<(String, Value<'_>)> {
 fn table<'a>(
     c: &Call<'_, 'a>,
     out: &mut TextBuilder,
-    value: Value<'a>,
+    value: GoValue<'a>,
     prefix: &str,
     depth: usize,
 ) -> Result<(), String> {
@@ -130,10 +130,10 @@ fn table<'a>(
     Ok(())
 }
 
-fn inline<'a>(c: &Call<'_, 'a>, out: &mut TextBuilder, value: Value<'a>) -> Result<(), String> {
+fn inline<'a>(c: &Call<'_, 'a>, out: &mut TextBuilder, value: GoValue<'a>) -> Result<(), String> {
     match value.data {
-        Data::Nil => return Err("toml: cannot encode array with nil element".to_owned()),
-        Data::Float(number) => {
+        GoData::Nil => return Err("toml: cannot encode array with nil element".to_owned()),
+        GoData::Float(number) => {
             let text = format::shortest(number, 6);
             out.push_from(
                 &if text.contains(['.', 'e']) {
@@ -144,7 +144,7 @@ fn inline<'a>(c: &Call<'_, 'a>, out: &mut TextBuilder, value: Value<'a>) -> Resu
                 value.source,
             );
         }
-        Data::List(list) => {
+        GoData::List(list) => {
             out.push_str("[");
             for (index, item) in list.items.iter().enumerate() {
                 out.push_str(if index > 0 { ", " } else { "" });
@@ -152,7 +152,7 @@ fn inline<'a>(c: &Call<'_, 'a>, out: &mut TextBuilder, value: Value<'a>) -> Resu
             }
             out.push_str("]");
         }
-        Data::Map(_) => {
+        GoData::Map(_) => {
             out.push_str("{");
             for (index, (key, member)) in members(value).into_iter().enumerate() {
                 out.push_str(&format!("{}{key} = ", if index > 0 { ", " } else { "" }));
@@ -160,7 +160,7 @@ fn inline<'a>(c: &Call<'_, 'a>, out: &mut TextBuilder, value: Value<'a>) -> Resu
             }
             out.push_str("}");
         }
-        _ => json::write(c.heap, out, value, json::Style::Raw, 0),
+        _ => json::write(c.heap, out, value, json::JsonStyle::Raw, 0),
     }
     Ok(())
 }

@@ -1,7 +1,7 @@
 //! Paths and URLs, as Go's `path` and `net/url` handle them.
 
 use super::text::from_bytes;
-use super::{Call, Function, MapKind, Outcome, function};
+use super::{Call, CallResult, Function, MapKind, function};
 use crate::glob::clean_path;
 
 pub(super) const ALL: &[Function] = &[
@@ -62,7 +62,7 @@ fn unescape(text: &str) -> Result<String, String> {
     Ok(from_bytes(&bytes))
 }
 
-fn parse<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
+fn parse<'a>(c: &Call<'_, 'a>) -> CallResult<'a> {
     let (rest, fragment) = c.str(0).split_once('#').unwrap_or((c.str(0), ""));
     let (rest, query) = rest.split_once('?').unwrap_or((rest, ""));
     let is_scheme = |name: &str| {
@@ -114,7 +114,7 @@ fn parse<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
     Ok(c.heap.object(MapKind::Any, fields))
 }
 
-fn join<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
+fn join<'a>(c: &Call<'_, 'a>) -> CallResult<'a> {
     let [scheme, user, host, path, query, opaque, fragment] = [
         "scheme", "userinfo", "host", "path", "query", "opaque", "fragment",
     ]
@@ -124,7 +124,7 @@ fn join<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
             .and_then(|value| value.as_text())
             .unwrap_or_default()
     });
-    let has = |parts: &[super::Text<'_>]| parts.iter().any(|part| !part.text.is_empty());
+    let has = |parts: &[super::TracedText<'_>]| parts.iter().any(|part| !part.text.is_empty());
     let when = |condition: bool, sign: &'static str| if condition { sign } else { "" };
     c.ok_text(|out| {
         out.push(&scheme);

@@ -1,12 +1,15 @@
 //! Follows the keys of values through field accesses and function calls.
 
-use super::{ANY, Analysis, Base, Dict, MAX_STEPS, MAX_TERMS, Operand, ROOT, Scope, Term, Terms};
+use super::{
+    ANY, Analysis, AnalysisScope, Dict, MAX_STEPS, MAX_TERMS, Operand, OperandBase, ROOT, Term,
+    Terms,
+};
 
 impl<'c> Analysis<'c> {
     /// `args` are the values of `operands`, followed by the piped value.
     pub(super) fn call(
         &mut self,
-        scope: &mut Scope<'c>,
+        scope: &mut AnalysisScope<'c>,
         name: &str,
         operands: &[Operand],
         args: &[Terms<'c>],
@@ -71,7 +74,10 @@ impl<'c> Analysis<'c> {
                 [target, rest @ ..],
             ) => {
                 let is_temporary = operands.first().is_some_and(|first| {
-                    matches!(first.base, Base::Pipeline(_) | Base::Function(_))
+                    matches!(
+                        first.base,
+                        OperandBase::Pipeline(_) | OperandBase::Function(_)
+                    )
                 }) && (first_operand.contains("eepCopy")
                     || first_operand
                         .trim_start_matches(['(', ' '])

@@ -7,12 +7,12 @@ use std::collections::BTreeMap;
 use rustc_hash::{FxHashMap, FxHashSet};
 use seaworthy_base::budget::Budget;
 
-use super::reads::{ANY, GLOBAL, KeyId, ROOT, Reads};
+use super::reads::{ANY, GLOBAL, KeyId, ROOT, ValueReads};
 use crate::Chart;
 use crate::chart::Package;
-use crate::files::File;
+use crate::files::ChartFile;
 use crate::render::is_partial;
-use crate::template::{Base, Branch, Node, Operand, Pipeline};
+use crate::template::{Branch, Operand, OperandBase, Pipeline, TemplateNode};
 
 /// Beyond these limits, everything counts as read.
 const MAX_STEPS: usize = 1_000_000;
@@ -24,15 +24,15 @@ const MAX_TERMS: usize = 64;
 /// A step of the analysis takes as long as this many steps of a rendering.
 const STEP_COST: usize = 2;
 
-pub(super) fn analyze(chart: &Chart, budget: &Budget) -> Reads {
+pub(super) fn analyze(chart: &Chart, budget: &Budget) -> ValueReads {
     // A small budget brings the limit closer.
     let start = MAX_STEPS.saturating_sub(budget.left().steps / STEP_COST);
     let mut analysis = Analysis {
         chart,
-        reads: Reads::new(),
-        state: State {
+        reads: ValueReads::new(),
+        state: AnalysisState {
             steps: start,
-            ..State::default()
+            ..AnalysisState::default()
         },
     };
     let mut charts = Vec::new();
@@ -73,7 +73,7 @@ pub(super) fn analyze(chart: &Chart, budget: &Budget) -> Reads {
 enum Term<'c> {
     Key(KeyId),
     Str(&'c str),
-    /// A dictionary or list built by a template: an index into [`State::dicts`].
+    /// A dictionary or list built by a template: an index into [`AnalysisState::dicts`].
     Dict(usize),
     /// `.Subcharts`.
     Subcharts,
@@ -86,14 +86,14 @@ type Dict<'c> = Vec<(&'c str, Term<'c>)>;
 
 struct Analysis<'c> {
     chart: &'c Chart,
-    reads: Reads,
-    state: State<'c>,
+    reads: ValueReads,
+    state: AnalysisState<'c>,
 }
 
 #[derive(Default)]
-struct State<'c> {
+struct AnalysisState<'c> {
     /// Every definition of each name, because the one that applies depends on which charts are enabled.
-    definitions: BTreeMap<&'c str, Vec<(&'c File, &'c [Node])>>,
+    definitions: BTreeMap<&'c str, Vec<(&'c ChartFile, &'c [TemplateNode])>>,
     /// Values and files that `tpl` might execute.
     embedded: Vec<&'c str>,
     strings: FxHashSet<&'c str>,
@@ -110,12 +110,12 @@ struct State<'c> {
     steps: usize,
 }
 
-struct Scope<'c> {
-    file: &'c File,
+struct AnalysisScope<'c> {
+    file: &'c ChartFile,
     variables: Vec<(&'c str, Terms<'c>)>,
 }
 
-impl<'c> Scope<'c> {
+impl<'c> AnalysisScope<'c> {
     fn variable(&mut self, name: &str) -> Option<&mut Terms<'c>> {
         self.variables
             .iter_mut()
@@ -233,7 +233,7 @@ impl<'c> Analysis<'c> {
                 || template
                     .body
                     .iter()
-                    .any(|node| !matches!(node, Node::Text(_)))
+                    .any(|node| !matches!(node, TemplateNode::Text(_)))
             {
                 self.run(file, &template.body, &[Term::Other]);
             }
@@ -248,9 +248,9 @@ impl<'c> Analysis<'c> {
         }
     }
 
-    fn run(&mut self, file: &'c File, body: &'c [Node], dot: &[Term<'c>]) {
+    fn run(&mut self, file: &'c ChartFile, body: &'c [TemplateNode], dot: &[Term<'c>]) {
         self.nodes(
-            &mut Scope {
+            &mut AnalysisScope {
                 file,
                 variables: vec![("$", dot.to_vec())],
             },
@@ -288,43 +288,52 @@ impl<'c> Analysis<'c> {
         }
     }
 
-    fn nodes(&mut self, scope: &mut Scope<'c>, nodes: &'c [Node], dot: &[Term<'c>]) {
+    fn nodes(
+        &mut self,
+        scope: &mut AnalysisScope<'c>,
+        nodes: &'c [TemplateNode],
+        dot: &[Term<'c>],
+    ) {
         let outer = scope.variables.len();
         for node in nodes {
             match node {
                 _ if self.state.steps > MAX_STEPS => break,
-                Node::Action(pipeline) => {
+                TemplateNode::Action(pipeline) => {
                     let terms = self.pipeline(scope, pipeline, dot);
                     if pipeline.variables.is_empty() {
                         self.use_whole(&terms);
                     }
                 }
-                Node::If(branch) | Node::With(branch) | Node::Range(branch) => {
+                TemplateNode::If(branch)
+                | TemplateNode::With(branch)
+                | TemplateNode::Range(branch) => {
                     let before = scope.variables.len();
                     let terms = self.pipeline(scope, &branch.pipeline, dot);
                     self.test(&terms);
                     match node {
-                        Node::Range(_) => self.range(scope, branch, &terms),
-                        Node::With(_) => self.nodes(scope, &branch.body, &terms),
+                        TemplateNode::Range(_) => self.range(scope, branch, &terms),
+                        TemplateNode::With(_) => self.nodes(scope, &branch.body, &terms),
                         _ => self.nodes(scope, &branch.body, dot),
                     }
                     self.nodes(scope, &branch.otherwise, dot);
                     scope.variables.truncate(before);
                 }
-                Node::Template { name, argument, .. } => {
+                TemplateNode::Template { name, argument, .. } => {
                     let argument = argument
                         .as_ref()
                         .map(|argument| self.pipeline(scope, argument, dot));
                     self.include(name, argument.unwrap_or_default());
                 }
-                Node::Text(_) | Node::Break | Node::Continue => self.state.steps += 1,
+                TemplateNode::Text(_) | TemplateNode::Break | TemplateNode::Continue => {
+                    self.state.steps += 1
+                }
             }
         }
         scope.variables.truncate(outer);
     }
 
     /// Runs the body until the variables no longer change. Those that keep growing are used as a whole.
-    fn range(&mut self, scope: &mut Scope<'c>, branch: &'c Branch, over: &[Term<'c>]) {
+    fn range(&mut self, scope: &mut AnalysisScope<'c>, branch: &'c Branch, over: &[Term<'c>]) {
         // A loop with `$x = index $x .` follows a path such as "auth.password", which is written in some string.
         let text = &scope.file.text;
         if let Some(cursor) = branch
@@ -368,7 +377,7 @@ impl<'c> Analysis<'c> {
 
     fn pipeline(
         &mut self,
-        scope: &mut Scope<'c>,
+        scope: &mut AnalysisScope<'c>,
         pipeline: &'c Pipeline,
         dot: &[Term<'c>],
     ) -> Terms<'c> {
@@ -381,7 +390,9 @@ impl<'c> Analysis<'c> {
                 .collect();
             args.extend(piped);
             piped = Some(match command[0].base {
-                Base::Function(function) => self.call(scope, function.name, &command[1..], &args),
+                OperandBase::Function(function) => {
+                    self.call(scope, function.name, &command[1..], &args)
+                }
                 _ if args.is_empty() => self.operand(scope, &command[0], dot),
                 _ => self.use_whole(&args.concat()),
             });
@@ -402,19 +413,19 @@ impl<'c> Analysis<'c> {
 
     fn operand(
         &mut self,
-        scope: &mut Scope<'c>,
+        scope: &mut AnalysisScope<'c>,
         operand: &'c Operand,
         dot: &[Term<'c>],
     ) -> Terms<'c> {
         let text = &scope.file.text;
         let base = match &operand.base {
-            Base::Dot => dot.to_vec(),
-            Base::Variable => scope
+            OperandBase::Dot => dot.to_vec(),
+            OperandBase::Variable => scope
                 .variable(operand.base_text(text))
                 .cloned()
                 .unwrap_or_default(),
-            Base::Pipeline(pipeline) => self.pipeline(scope, pipeline, dot),
-            Base::Str(decoded) => {
+            OperandBase::Pipeline(pipeline) => self.pipeline(scope, pipeline, dot),
+            OperandBase::Str(decoded) => {
                 let string = decoded.as_deref().unwrap_or(&text[operand.inner().range()]);
                 if self.state.strings.insert(string) && string.contains("{{") {
                     self.reads.add_mentions(string);
@@ -438,8 +449,8 @@ impl<'c> Analysis<'c> {
 }
 
 /// The `$x` of `index $x .` in an assignment.
-fn descending_variable<'c>(node: &Node, text: &'c str) -> Option<&'c str> {
-    let Node::Action(pipeline) = node else {
+fn descending_variable<'c>(node: &TemplateNode, text: &'c str) -> Option<&'c str> {
+    let TemplateNode::Action(pipeline) = node else {
         return None;
     };
     let mut words = text[pipeline.span.range()]

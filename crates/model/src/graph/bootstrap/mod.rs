@@ -13,7 +13,7 @@ use std::cell::OnceCell;
 
 use seaworthy_base::finding::Confidence;
 
-use super::cycles::{Link, cycles, cycles_with_soft_link};
+use super::cycles::{GraphEdge, cycles, cycles_with_soft_link};
 use super::{End, Graph};
 use crate::HopKind;
 pub use names::AddressIndex;
@@ -113,8 +113,8 @@ impl<'t> Graph<'_, 't> {
     }
 }
 
-fn link(dependency: &Dependency<'_>) -> Link {
-    Link {
+fn link(dependency: &Dependency<'_>) -> GraphEdge {
+    GraphEdge {
         from: dependency.from,
         to: dependency.to,
         cost: dependency.need as u8,
@@ -160,7 +160,7 @@ impl<'s, 't> Bootstrap<'s, 't> {
 
     fn reached(&self) -> &AddressIndex<'t> {
         self.reached
-            .get_or_init(|| AddressIndex::of_all(self.graph))
+            .get_or_init(|| AddressIndex::from_set(self.graph))
     }
 
     fn add(&mut self, dependency: Dependency<'t>) {

@@ -19,7 +19,7 @@ pub struct AddressIndex<'t> {
 impl<'t> AddressIndex<'t> {
     /// Indexes all objects of the set.
     #[must_use]
-    pub fn of_all(graph: Graph<'_, 't>) -> Self {
+    pub fn from_set(graph: Graph<'_, 't>) -> Self {
         Self::of(graph, 0..graph.set.objects.len())
     }
 
@@ -58,7 +58,7 @@ impl<'t> AddressIndex<'t> {
 
     /// Returns the indexes of the objects whose address occurs in a text, each once.
     fn places_in(&self, namespace: Option<&str>, text: &str) -> Vec<usize> {
-        let named = words(text).filter_map(|word| {
+        let named = split_addresses(text).filter_map(|word| {
             let (host, port) = host_and_port(word)?;
             self.book.at_from(namespace, host, port)
         });
@@ -220,7 +220,7 @@ fn configured<'s, 't>(graph: Graph<'s, 't>, workload: Workload<'s, 't>) -> Vec<E
 }
 
 /// Returns the words that might be a URL or `host:port`.
-fn words(text: &str) -> impl Iterator<Item = &str> {
+fn split_addresses(text: &str) -> impl Iterator<Item = &str> {
     let is_between = |letter: char| letter.is_whitespace() || "\"'`,;=()[]{}<>|".contains(letter);
     text.split(is_between).filter(|word| word.contains(':'))
 }
@@ -253,7 +253,7 @@ fn host_and_port(text: &str) -> Option<(&str, Option<u16>)> {
 
 #[cfg(test)]
 mod tests {
-    use super::{host_and_port, words};
+    use super::{host_and_port, split_addresses};
 
     #[test]
     fn hosts_and_ports() {
@@ -291,7 +291,7 @@ mod tests {
     #[test]
     fn words_of_a_text() {
         let text = "upstream=http://a.b:80/x, \"redis:6379\"\nlevel: info";
-        let found: Vec<_> = words(text).collect();
+        let found: Vec<_> = split_addresses(text).collect();
         assert_eq!(found, ["http://a.b:80/x", "redis:6379", "level:"]);
     }
 }

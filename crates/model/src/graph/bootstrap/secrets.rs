@@ -4,22 +4,24 @@ use seaworthy_yaml::Node;
 
 use super::{Bootstrap, Need};
 use crate::graph::{End, Referent, items};
-use crate::{Object, Workload, every};
+use crate::{Object, Workload, select_all};
 
 pub(super) fn find<'t>(bootstrap: &mut Bootstrap<'_, 't>) {
     let graph = bootstrap.graph;
     for (index, object) in graph.set.indexed() {
         match graph.workload(index) {
-            Some(workload) if workload.is_long_running() => of_workload(bootstrap, workload),
+            Some(workload) if workload.is_long_running() => {
+                add_workload_secrets(bootstrap, workload)
+            }
             Some(_) => {}
             None if object.is_builtin() => {}
-            None => of_resource(bootstrap, index, object),
+            None => add_secret_creator(bootstrap, index, object),
         }
     }
 }
 
 /// Records the Secrets that a pod needs to start.
-fn of_workload<'s, 't>(bootstrap: &mut Bootstrap<'s, 't>, workload: Workload<'s, 't>) {
+fn add_workload_secrets<'s, 't>(bootstrap: &mut Bootstrap<'s, 't>, workload: Workload<'s, 't>) {
     let namespace = workload.object.namespace.as_deref();
     for reference in &workload.pod.references {
         if reference.to == Referent::Secret && !reference.optional {
@@ -93,13 +95,13 @@ fn needs_named<'t>(
 }
 
 /// The fields with a server address: group, kinds, pointers.
-type Servers = (
+type ServerFields = (
     &'static str,
     &'static [&'static str],
     &'static [&'static str],
 );
 
-const SERVERS: &[Servers] = &[
+const SERVERS: &[ServerFields] = &[
     (
         "cert-manager.io",
         &["Issuer", "ClusterIssuer"],
@@ -123,14 +125,14 @@ const VAULT: &str = "secrets.hashicorp.com";
 /// Records the dependencies of an object that creates Secrets or configures their source. See
 /// <https://external-secrets.io/latest/api/spec/>, <https://cert-manager.io/docs/reference/api-docs/>,
 /// <https://developer.hashicorp.com/vault/docs/platform/k8s/vso/api-reference>, <https://secrets-store-csi-driver.sigs.k8s.io/>.
-fn of_resource<'t>(bootstrap: &mut Bootstrap<'_, 't>, index: usize, object: &Object<'t>) {
+fn add_secret_creator<'t>(bootstrap: &mut Bootstrap<'_, 't>, index: usize, object: &Object<'t>) {
     let (group, kind) = (object.group(), &*object.kind);
     let namespace = object.namespace.as_deref();
     let end = |node| End {
         object: index,
         node,
     };
-    let is_meant = |(of, kinds, _): &&Servers| *of == group && kinds.contains(&kind);
+    let is_meant = |(of, kinds, _): &&ServerFields| *of == group && kinds.contains(&kind);
     let pointers = SERVERS.iter().filter(is_meant).flat_map(|(.., at)| *at);
     for server in pointers.filter_map(|pointer| object.root.at(pointer)) {
         bootstrap.needs_server(Need::Server, end(server), namespace);
@@ -153,7 +155,7 @@ fn of_resource<'t>(bootstrap: &mut Bootstrap<'_, 't>, index: usize, object: &Obj
             }
         }
         ("external-secrets.io", "SecretStore" | "ClusterSecretStore") => {
-            of_store(bootstrap, index, object);
+            add_secret_store(bootstrap, index, object);
         }
         ("cert-manager.io", "Certificate") => {
             let kind = object.root.text_at("/spec/issuerRef/kind");
@@ -199,7 +201,7 @@ const PROVIDERS: &[&str] = &[
     "apiURL",
 ];
 
-fn of_store<'t>(bootstrap: &mut Bootstrap<'_, 't>, index: usize, object: &Object<'t>) {
+fn add_secret_store<'t>(bootstrap: &mut Bootstrap<'_, 't>, index: usize, object: &Object<'t>) {
     let namespace = object.namespace.as_deref();
     let end = |node| End {
         object: index,
@@ -210,8 +212,8 @@ fn of_store<'t>(bootstrap: &mut Bootstrap<'_, 't>, index: usize, object: &Object
         for server in servers.filter(|server| server.as_str().is_some()) {
             bootstrap.needs_server(Need::Server, end(server), namespace);
         }
-        let references = every(one, "/auth/*").into_iter();
-        for reference in references.chain(every(one, "/auth/*/*")) {
+        let references = select_all(one, "/auth/*").into_iter();
+        for reference in references.chain(select_all(one, "/auth/*/*")) {
             let of = reference.text_at("namespace");
             let of = of.as_deref().or(namespace);
             if let Some(name) = reference.get("name").filter(|_| of.is_some()) {

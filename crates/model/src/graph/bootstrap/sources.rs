@@ -4,7 +4,7 @@ use seaworthy_yaml::Node;
 
 use super::{Bootstrap, Need};
 use crate::graph::{End, items};
-use crate::{Object, every};
+use crate::{Object, select_all};
 
 /// The API groups of Flux: <https://fluxcd.io/flux/components/>.
 const KUSTOMIZE: &str = "kustomize.toolkit.fluxcd.io";
@@ -39,7 +39,7 @@ pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
             }
             ("argoproj.io", "Application") => {
                 let one = object.root.at("/spec/source/repoURL").into_iter();
-                for node in one.chain(every(object.root, "/spec/sources/*/repoURL")) {
+                for node in one.chain(select_all(object.root, "/spec/sources/*/repoURL")) {
                     let from = End {
                         object: index,
                         node,

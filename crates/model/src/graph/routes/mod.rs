@@ -10,7 +10,7 @@ use seaworthy_yaml::Node;
 
 use super::index::HashIndex;
 use super::{Edge, End, Graph, items, text};
-use crate::{Object, Release};
+use crate::{ChartRelease, Object};
 
 /// Hostnames of one object, and where requests to them go.
 #[derive(Clone, Debug)]
@@ -142,7 +142,7 @@ impl<'t> Backend<'t> {
 
     fn means(&self, service: &Object<'_>) -> bool {
         self.service == service.name
-            && super::shares(self.namespace.as_deref(), service.namespace.as_deref())
+            && super::may_share_namespace(self.namespace.as_deref(), service.namespace.as_deref())
     }
 }
 
@@ -194,7 +194,7 @@ fn terminates_tls(object: &Object<'_>) -> bool {
             .filter(|line| !line.trim_start().starts_with('#'));
         lines.any(|line| DEFAULT_CERTIFICATES.iter().any(|key| line.contains(key)))
     };
-    match (&*object.kind, Release::of(object)) {
+    match (&*object.kind, ChartRelease::of(object)) {
         (_, Some(release)) => {
             release.chart.starts_with("cloudflare") || release.values.is_some_and(has_certificate)
         }

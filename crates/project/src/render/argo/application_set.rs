@@ -1,10 +1,10 @@
 //! The Applications of an ApplicationSet: <https://argo-cd.readthedocs.io/en/stable/operator-manual/applicationset/>.
 
 use seaworthy_base::span::Gap;
-use seaworthy_kustomize::{Data, Value, to_json};
+use seaworthy_kustomize::{Value, ValueContent, to_json};
 
 use super::generators;
-use crate::render::job::{Job, Result, Stop};
+use crate::render::job::{Job, JobResult, Stop};
 use crate::render::values;
 
 /// The most bytes of Applications that one set produces.
@@ -15,8 +15,8 @@ pub(in crate::render) fn application_set(
     job: &mut Job<'_>,
     metadata: &Value,
     spec: &Value,
-) -> Result<Vec<Value>> {
-    let engine = Engine {
+) -> JobResult<Vec<Value>> {
+    let engine = TemplateLanguage {
         is_go: spec.flag("goTemplate"),
         is_strict: spec
             .items_of("goTemplateOptions")
@@ -74,11 +74,11 @@ fn varying_template(value: &Value) -> Option<&Value> {
 
 fn application(
     job: &Job<'_>,
-    engine: Engine,
+    engine: TemplateLanguage,
     (metadata, spec): (&Value, &Value),
     template: &Value,
     parameters: &Value,
-) -> Result<Value> {
+) -> JobResult<Value> {
     let mut application = engine.render(job, template, parameters)?;
     let string = |text: &str| Value::string(text, template.origin);
     let preserves = spec
@@ -133,7 +133,7 @@ fn application(
 
 /// In the Go types of Argo CD, an empty string is a field that is not set.
 fn remove_empty_strings(value: &mut Value) {
-    if let Data::Map(entries) = &mut value.data {
+    if let ValueContent::Map(entries) = &mut value.data {
         entries.retain(|entry| !entry.value.is_string() || !entry.value.text().is_empty());
         let typed = entries
             .iter_mut()
@@ -144,20 +144,20 @@ fn remove_empty_strings(value: &mut Value) {
 
 /// The template language of an ApplicationSet.
 #[derive(Clone, Copy)]
-pub(super) struct Engine {
+pub(super) struct TemplateLanguage {
     /// Go templates with nested parameters. Otherwise `{{name}}` with flat ones.
     pub(super) is_go: bool,
     is_strict: bool,
 }
 
-impl Engine {
+impl TemplateLanguage {
     /// Renders each key and string of a value.
     pub(super) fn render(
         self,
         job: &Job<'_>,
         template: &Value,
         parameters: &Value,
-    ) -> Result<Value> {
+    ) -> JobResult<Value> {
         job.spend_on(template)?;
         job.spend_on(parameters)?;
         let data = to_json(parameters);

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use seaworthy_kustomize::{Data, Value};
+use seaworthy_kustomize::{Value, ValueContent};
 
-use super::application_set::Engine;
-use crate::render::job::{Job, Result, Stop, data_of};
+use super::application_set::TemplateLanguage;
+use crate::render::job::{Job, JobResult, Stop, data_of};
 use crate::render::paths;
 use crate::render::values::{self};
 use crate::source::PathPattern;
@@ -21,10 +21,10 @@ const PATTERN_STEPS: usize = 2000;
 /// Returns one mapping of parameters for each Application.
 pub(super) fn generate(
     job: &mut Job<'_>,
-    engine: Engine,
+    engine: TemplateLanguage,
     generator: &Value,
     depth: usize,
-) -> Result<Vec<Value>> {
+) -> JobResult<Vec<Value>> {
     let Some(entry) = generator
         .entries()
         .iter()
@@ -83,7 +83,7 @@ pub(super) fn too_many(generator: &Value) -> Stop {
     )
 }
 
-fn list(job: &Job<'_>, engine: Engine, options: &Value) -> Result<Vec<Value>> {
+fn list(job: &Job<'_>, engine: TemplateLanguage, options: &Value) -> JobResult<Vec<Value>> {
     let mut elements = options.items_of("elements").to_vec();
     let fields = elements.iter().flat_map(Value::entries);
     let mut fields = fields.flat_map(|field| {
@@ -119,7 +119,7 @@ fn list(job: &Job<'_>, engine: Engine, options: &Value) -> Result<Vec<Value>> {
     Ok(elements)
 }
 
-fn git(job: &mut Job<'_>, engine: Engine, options: &Value) -> Result<Vec<Value>> {
+fn git(job: &mut Job<'_>, engine: TemplateLanguage, options: &Value) -> JobResult<Vec<Value>> {
     let root = &super::checkout(job, options)?.root;
     let wants_directories = !options.items_of("directories").is_empty();
     let mut elements = Vec::new();
@@ -130,7 +130,7 @@ fn git(job: &mut Job<'_>, engine: Engine, options: &Value) -> Result<Vec<Value>>
         };
         let contents = match documents.into_iter().next() {
             Some(Value {
-                data: Data::List(items),
+                data: ValueContent::List(items),
                 ..
             }) => items,
             first => vec![first.unwrap_or_else(|| Value::map(pattern.origin))],
@@ -210,7 +210,7 @@ fn matching_paths<'v>(
     found
 }
 
-fn path_parameters(engine: Engine, directory: &str, file: &str, at: &Value) -> Value {
+fn path_parameters(engine: TemplateLanguage, directory: &str, file: &str, at: &Value) -> Value {
     let string = |text: &str| Value::string(text, at.origin);
     let (mut parameters, mut path) = (Value::map(at.origin), Value::map(at.origin));
     for (key, name) in [("basename", paths::split(directory).1), ("filename", file)] {
@@ -234,7 +234,7 @@ fn path_parameters(engine: Engine, directory: &str, file: &str, at: &Value) -> V
     parameters
 }
 
-fn clusters(job: &mut Job<'_>, options: &Value) -> Result<Vec<Value>> {
+fn clusters(job: &mut Job<'_>, options: &Value) -> JobResult<Vec<Value>> {
     if !job.settings.is_exact && !job.rendering.is_partial {
         job.rendering.is_partial = true;
         job.builder.add_gap(options.origin, UNKNOWN_CLUSTERS.into());
@@ -299,7 +299,12 @@ fn clusters(job: &mut Job<'_>, options: &Value) -> Result<Vec<Value>> {
     Ok(elements)
 }
 
-fn matrix(job: &mut Job<'_>, engine: Engine, options: &Value, depth: usize) -> Result<Vec<Value>> {
+fn matrix(
+    job: &mut Job<'_>,
+    engine: TemplateLanguage,
+    options: &Value,
+    depth: usize,
+) -> JobResult<Vec<Value>> {
     let [first, second] = options.items_of("generators") else {
         return Err(job.error(
             options,
@@ -350,7 +355,12 @@ fn matrix(job: &mut Job<'_>, engine: Engine, options: &Value, depth: usize) -> R
     Ok(elements)
 }
 
-fn merge(job: &mut Job<'_>, engine: Engine, options: &Value, depth: usize) -> Result<Vec<Value>> {
+fn merge(
+    job: &mut Job<'_>,
+    engine: TemplateLanguage,
+    options: &Value,
+    depth: usize,
+) -> JobResult<Vec<Value>> {
     let (generators, keys) = (
         options.items_of("generators"),
         options.items_of("mergeKeys"),
@@ -422,12 +432,12 @@ fn flatten(value: &Value) -> Value {
 
 fn flatten_into(flat: &mut Value, key: &str, value: &Value) {
     match &value.data {
-        Data::Scalar(_) => flat.set(key, value.clone()),
-        Data::List(items) => items
+        ValueContent::Scalar(_) => flat.set(key, value.clone()),
+        ValueContent::List(items) => items
             .iter()
             .enumerate()
             .for_each(|(index, item)| flatten_into(flat, &format!("{key}.{index}"), item)),
-        Data::Map(entries) => entries
+        ValueContent::Map(entries) => entries
             .iter()
             .for_each(|entry| flatten_into(flat, &format!("{key}.{}", entry.key), &entry.value)),
     }

@@ -5,7 +5,7 @@ use seaworthy_kustomize::Value;
 
 use super::Application;
 use crate::render::chart::Install;
-use crate::render::job::{Job, Result, Stop};
+use crate::render::job::{Job, JobResult, Stop};
 use crate::render::paths;
 use crate::source::PathPattern;
 
@@ -14,7 +14,7 @@ pub(super) fn render_remote(
     job: &mut Job<'_>,
     app: &Application<'_>,
     source: &Value,
-) -> Result<Vec<Value>> {
+) -> JobResult<Vec<Value>> {
     let url = source.text_of("repoURL").trim_end_matches('/');
     let (repository, name) = source
         .non_empty("chart")
@@ -29,7 +29,7 @@ pub(super) fn render_remote(
         version: source.text_of("targetRevision").to_owned(),
     };
     // Rules check the values of well-known charts even if the chart is not here.
-    let files = Files {
+    let files = SourceFiles {
         app,
         source,
         root: "",
@@ -59,7 +59,7 @@ pub(super) fn render(
     source: &Value,
     root: &str,
     chart: &str,
-) -> Result<Vec<Value>> {
+) -> JobResult<Vec<Value>> {
     let no_options = Value::map(source.origin);
     let options = source.get("helm").unwrap_or(&no_options);
     let namespace = options
@@ -94,7 +94,7 @@ pub(super) fn render(
     };
     let mut install = Install::new(release, app.name.origin);
     install.has_cluster = false;
-    let files = Files {
+    let files = SourceFiles {
         app,
         source,
         root,
@@ -144,20 +144,20 @@ pub(super) fn render(
 }
 
 /// Finds the files that the options of a source refer to.
-struct Files<'a> {
+struct SourceFiles<'a> {
     app: &'a Application<'a>,
     source: &'a Value,
     root: &'a str,
     chart: &'a str,
 }
 
-impl Files<'_> {
-    fn values(&self, job: &Job<'_>, options: &Value) -> Result<Vec<ValuesLayer>> {
+impl SourceFiles<'_> {
+    fn values(&self, job: &Job<'_>, options: &Value) -> JobResult<Vec<ValuesLayer>> {
         let entries = options.items_of("valueFiles");
         let resolved = entries
             .iter()
             .map(|entry| self.resolve(job, entry))
-            .collect::<Result<Vec<_>>>()?;
+            .collect::<JobResult<Vec<_>>>()?;
         let mut layers = Vec::new();
         let mut taken = resolved.clone();
         for (entry, path) in entries.iter().zip(&resolved) {
@@ -184,7 +184,7 @@ impl Files<'_> {
         Ok(layers)
     }
 
-    fn resolve(&self, job: &Job<'_>, entry: &Value) -> Result<String> {
+    fn resolve(&self, job: &Job<'_>, entry: &Value) -> JobResult<String> {
         if entry.text().contains("://") {
             return Err(Stop::Gap(
                 entry.origin,

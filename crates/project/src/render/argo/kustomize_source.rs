@@ -3,7 +3,7 @@
 use seaworthy_kustomize::Value;
 
 use super::Application;
-use crate::render::job::{Job, Result};
+use crate::render::job::{Job, JobResult};
 use crate::render::values::{self};
 
 pub(super) fn render(
@@ -12,7 +12,7 @@ pub(super) fn render(
     source: &Value,
     options: &Value,
     directory: &str,
-) -> Result<Vec<Value>> {
+) -> JobResult<Vec<Value>> {
     let Some(mut kustomization) = job.builder.read_kustomization(directory)? else {
         let message = format!(
             "{} has `kustomize` options, but its path has no kustomization",

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 use seaworthy_kustomize::Value;
 
-use super::job::{Job, Result, Stop};
+use super::job::{Job, JobResult, Stop};
 use super::repositories::{Checkout, normalize};
 use super::values::{self};
 use super::{Tracking, paths};
@@ -32,7 +32,11 @@ struct Application<'v> {
 }
 
 /// Renders an Application.
-pub(super) fn application(job: &mut Job<'_>, metadata: &Value, spec: &Value) -> Result<Vec<Value>> {
+pub(super) fn application(
+    job: &mut Job<'_>,
+    metadata: &Value,
+    spec: &Value,
+) -> JobResult<Vec<Value>> {
     let single = spec
         .get("source")
         .or(spec.at(&["sourceHydrator", "drySource"]));
@@ -73,7 +77,11 @@ pub(super) fn application(job: &mut Job<'_>, metadata: &Value, spec: &Value) -> 
     Ok(objects)
 }
 
-fn render_source(job: &mut Job<'_>, app: &Application<'_>, source: &Value) -> Result<Vec<Value>> {
+fn render_source(
+    job: &mut Job<'_>,
+    app: &Application<'_>,
+    source: &Value,
+) -> JobResult<Vec<Value>> {
     if source.non_empty("chart").is_some() || source.text_of("repoURL").starts_with("oci://") {
         return helm_source::render_remote(job, app, source);
     }
@@ -169,7 +177,7 @@ fn render_source(job: &mut Job<'_>, app: &Application<'_>, source: &Value) -> Re
 }
 
 /// The files of the `repoURL` in `source`.
-fn checkout<'a>(job: &Job<'a>, source: &Value) -> Result<&'a Checkout> {
+fn checkout<'a>(job: &Job<'a>, source: &Value) -> JobResult<&'a Checkout> {
     let url = source.get("repoURL").unwrap_or(source);
     let repository = normalize(url.text());
     let checkout = job.inputs.checkouts.get(&repository);
@@ -182,7 +190,7 @@ fn checkout<'a>(job: &Job<'a>, source: &Value) -> Result<&'a Checkout> {
 }
 
 /// <https://argo-cd.readthedocs.io/en/stable/user-guide/directory/>
-fn read_directory(job: &mut Job<'_>, options: &Value, directory: &str) -> Result<Vec<Value>> {
+fn read_directory(job: &mut Job<'_>, options: &Value, directory: &str) -> JobResult<Vec<Value>> {
     let [include, exclude] = ["include", "exclude"].map(|key| {
         options
             .non_empty(key)

@@ -7,8 +7,8 @@ use seaworthy_base::files::{ProjectFiles, ReadError};
 use seaworthy_base::value::glob;
 
 use crate::render::cache::lock;
-use crate::render::job::Inputs;
-use crate::render::{Settings, paths};
+use crate::render::job::JobInputs;
+use crate::render::{RenderSettings, paths};
 use crate::source::IgnorePatterns;
 
 /// The names that are left out unless the repository has patterns of its own.
@@ -28,8 +28,8 @@ pub(in crate::render) struct Artifact<'f> {
 impl<'f> Artifact<'f> {
     pub(in crate::render) fn new(
         files: &'f dyn ProjectFiles,
-        inputs: &'f Inputs,
-        settings: &Settings,
+        inputs: &'f JobInputs,
+        settings: &RenderSettings,
     ) -> Self {
         let written = inputs
             .sources

@@ -34,7 +34,7 @@ pub(super) fn expand<'t, 'v>(
     text: &'t str,
     lookup: &dyn Fn(&str) -> Variable<'v>,
 ) -> Result<Expansion<'t>, &'t str> {
-    let mut parser = Parser {
+    let mut parser = VariableParser {
         rest: text,
         lookup,
         unset: Vec::new(),
@@ -46,13 +46,13 @@ pub(super) fn expand<'t, 'v>(
     })
 }
 
-struct Parser<'t, 'l, 'v> {
+struct VariableParser<'t, 'l, 'v> {
     rest: &'t str,
     lookup: &'l dyn Fn(&str) -> Variable<'v>,
     unset: Vec<&'t str>,
 }
 
-impl<'t> Parser<'t, '_, '_> {
+impl<'t> VariableParser<'t, '_, '_> {
     fn text_until(&mut self, ends: &[char], depth: usize) -> Result<String, &'t str> {
         let mut text = String::new();
         while let Some(next) = self.rest.chars().next().filter(|next| !ends.contains(next)) {

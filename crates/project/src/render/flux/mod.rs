@@ -5,9 +5,9 @@ mod envsubst;
 mod post_build;
 mod release;
 
-use seaworthy_kustomize::{Data, Value};
+use seaworthy_kustomize::{Value, ValueContent};
 
-use super::job::{Job, Result, Stop};
+use super::job::{Job, JobResult, Stop};
 use super::paths;
 use super::repositories::Checkout;
 use super::values::{self};
@@ -18,8 +18,8 @@ pub(super) use release::helm_release;
 const GROUP: &str = "kustomize.toolkit.fluxcd.io";
 
 /// How both controllers run kustomize.
-pub(super) fn options() -> seaworthy_kustomize::Options {
-    seaworthy_kustomize::Options {
+pub(super) fn options() -> seaworthy_kustomize::BuildOptions {
+    seaworthy_kustomize::BuildOptions {
         load_anywhere: true,
         keep_order: true,
     }
@@ -30,7 +30,7 @@ pub(super) fn kustomization(
     job: &mut Job<'_>,
     metadata: &Value,
     spec: &Value,
-) -> Result<Vec<Value>> {
+) -> JobResult<Vec<Value>> {
     // A check still covers a suspended one: its files are applied when it is resumed.
     if spec.flag("suspend") && job.settings.is_exact {
         return Ok(Vec::new());
@@ -71,7 +71,7 @@ pub(super) fn kustomization(
 }
 
 /// The files of the `sourceRef` in `spec`.
-fn checkout<'a>(job: &Job<'a>, spec: &Value) -> Result<&'a Checkout> {
+fn checkout<'a>(job: &Job<'a>, spec: &Value) -> JobResult<&'a Checkout> {
     job.inputs.checkouts.values().next().ok_or_else(|| {
         let source = spec.get("sourceRef").unwrap_or(spec);
         let (kind, name) = (source.text_of("kind"), source.text_of("name"));
@@ -104,7 +104,7 @@ fn generate(job: &Job<'_>, directory: &str, at: &Value) -> Value {
 
 /// Puts the fields of the Flux object into the kustomization.
 fn amend(job: &Job<'_>, kustomization: &mut Value, directory: &str, spec: &Value) {
-    if let Data::Map(entries) = &mut kustomization.data {
+    if let ValueContent::Map(entries) = &mut kustomization.data {
         entries.retain(|entry| seaworthy_kustomize::is_field(&entry.key));
     }
     // Flux does this so that kustomize does not refuse the file as empty.

@@ -8,7 +8,7 @@ use seaworthy_kustomize::Value;
 use super::envsubst::{
     Variable, {self},
 };
-use crate::render::job::{Job, Result, Stop};
+use crate::render::job::{Job, JobResult, Stop};
 use crate::render::values;
 
 /// The most bytes that substitution produces for one Kustomization.
@@ -33,7 +33,7 @@ pub(super) fn substitute(
     spec: &Value,
     owner: &str,
     objects: &mut [Value],
-) -> Result<()> {
+) -> JobResult<()> {
     let Some(post_build) = spec.get("postBuild") else {
         return Ok(());
     };
@@ -72,7 +72,7 @@ pub(super) fn substitute(
 }
 
 impl Variables {
-    fn load(job: &mut Job<'_>, post_build: &Value) -> Result<Self> {
+    fn load(job: &mut Job<'_>, post_build: &Value) -> JobResult<Self> {
         let mut variables = Self {
             is_open: job.inputs.is_detached,
             ..Self::default()
@@ -95,13 +95,13 @@ impl Variables {
     fn set(
         &mut self,
         job: &Job<'_>,
-        entry: &seaworthy_kustomize::Entry,
+        entry: &seaworthy_kustomize::MappingEntry,
         is_known: bool,
-    ) -> Result<()> {
+    ) -> JobResult<()> {
         let name = &*entry.key;
         let is_valid = name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
             && name.starts_with(|c: char| !c.is_ascii_digit());
-        if !is_valid && !placeholder::is_unknown(name) {
+        if !is_valid && !placeholder::is_placeholder(name) {
             let key = Value::string(name, entry.origin);
             return Err(job.error(
                 &key,
@@ -130,7 +130,7 @@ impl Variables {
         string: &Value,
         owner: &str,
         is_secret: bool,
-    ) -> Result<String> {
+    ) -> JobResult<String> {
         let budget = job.budget;
         // Removing a prefix tries every length.
         let get = |name: &str| match self.get(name) {
@@ -173,7 +173,7 @@ impl Variables {
 }
 
 /// Reads the new text of a string. It has quotes only if the old text needed them, whatever the file had.
-fn reparse(job: &mut Job<'_>, old: &Value, text: String, owner: &str) -> Result<Value> {
+fn reparse(job: &mut Job<'_>, old: &Value, text: String, owner: &str) -> JobResult<Value> {
     if text == old.text() || !seaworthy_kustomize::is_plain(old.text()) {
         return Ok(Value::string(text, old.origin));
     }

@@ -2,11 +2,11 @@
 
 use seaworthy_base::span::Gap;
 use seaworthy_helm::{Release, RemoteChart, SetKind, ValuesLayer};
-use seaworthy_kustomize::{Data, Value};
+use seaworthy_kustomize::{Value, ValueContent};
 use sha2::{Digest, Sha256};
 
 use crate::render::chart::Install;
-use crate::render::job::{Job, Result, Stop};
+use crate::render::job::{Job, JobResult, Stop};
 use crate::render::paths;
 
 /// The longest name that Helm allows for a release.
@@ -20,7 +20,7 @@ pub(in crate::render) fn helm_release(
     job: &mut Job<'_>,
     metadata: &Value,
     spec: &Value,
-) -> Result<Vec<Value>> {
+) -> JobResult<Vec<Value>> {
     let is_exact = job.settings.is_exact;
     if spec.flag("suspend") && is_exact {
         return Ok(Vec::new());
@@ -90,7 +90,7 @@ fn find_chart(
     spec: &Value,
     owner: &str,
     install: &mut Install,
-) -> Result<String> {
+) -> JobResult<String> {
     let template = match (spec.at(&["chart", "spec"]), spec.get("chartRef")) {
         (Some(template), None) => template,
         (None, Some(reference)) => {
@@ -182,7 +182,7 @@ fn referenced_chart(job: &Job<'_>) -> Option<RemoteChart> {
     }
 }
 
-fn add_values(job: &mut Job<'_>, spec: &Value, install: &mut Install) -> Result<()> {
+fn add_values(job: &mut Job<'_>, spec: &Value, install: &mut Install) -> JobResult<()> {
     let mut inline = spec.get("values").cloned();
     for reference in spec.items_of("valuesFrom") {
         let Some(value) = referenced_value(job, reference)? else {
@@ -224,7 +224,7 @@ fn remove_nested(inline: &mut Value, path: &str) {
         .split_terminator('.')
         .try_fold(inline, |value, key| value.get_mut(key));
     if let Some(Value {
-        data: Data::Map(entries),
+        data: ValueContent::Map(entries),
         ..
     }) = parent
     {
@@ -233,7 +233,7 @@ fn remove_nested(inline: &mut Value, path: &str) {
 }
 
 /// The value that an entry of `valuesFrom` refers to. An unknown single value becomes a placeholder.
-fn referenced_value(job: &mut Job<'_>, reference: &Value) -> Result<Option<Value>> {
+fn referenced_value(job: &mut Job<'_>, reference: &Value) -> JobResult<Option<Value>> {
     let key = reference
         .non_empty("valuesKey")
         .map_or("values.yaml", Value::text);

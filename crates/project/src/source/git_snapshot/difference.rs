@@ -7,9 +7,9 @@ use std::sync::Arc;
 
 use seaworthy_base::finding::Outcome;
 
-use super::{Entry, GitSnapshot, Target};
-use crate::source::entries::{Entries, Kind};
-use crate::source::files::Files;
+use super::{GitSnapshot, ResolvedPath, SnapshotEntry};
+use crate::source::entries::{DirectoryEntries, EntryKind};
+use crate::source::files::Storage;
 use crate::source::gitignore::{GIT, IgnoredFiles, is_ignored};
 use crate::source::path::{has_extension, shown};
 use crate::source::walk::is_manifest_name;
@@ -28,15 +28,18 @@ impl GitSnapshot {
         }
         let root = self.root();
         let mut now = IgnoredFiles::default();
-        let mut then = IgnoredFiles::of(Files::GitSnapshot(self.clone()));
-        let (mut exposed, mut entries) = (Vec::new(), Entries::below(root, &Files::default()));
+        let mut then = IgnoredFiles::of(Storage::GitSnapshot(self.clone()));
+        let (mut exposed, mut entries) = (
+            Vec::new(),
+            DirectoryEntries::below(root, &Storage::default()),
+        );
         while let Some(entry) = entries.next() {
             let Ok(entry) = entry else { continue };
             match entry.kind {
-                Kind::Directory if entry.name() == GIT || now.contains(&entry.path, root) => {
+                EntryKind::Directory if entry.name() == GIT || now.contains(&entry.path, root) => {
                     entries.skip_directory()
                 }
-                Kind::File
+                EntryKind::File
                     if then.contains(&entry.path, root) && !now.contains(&entry.path, root) =>
                 {
                     exposed.push(entry.path)
@@ -60,15 +63,17 @@ impl GitSnapshot {
             Medium::Disk(_, path) => self.find(path).is_err() || self.has_changed(path),
             Medium::GitSnapshot(..) | Medium::Stdin(_) => true,
         };
-        let has_changed = |(path, entry): (&PathBuf, &Entry)| match entry {
-            Entry::Directory(names) => self.is_in_chart(path) && has_other_names(path, names),
-            Entry::File(..) if !self.affects_objects(path, now) => false,
-            Entry::File(repository, id) => {
+        let has_changed = |(path, entry): (&PathBuf, &SnapshotEntry)| match entry {
+            SnapshotEntry::Directory(names) => {
+                self.is_in_chart(path) && has_other_names(path, names)
+            }
+            SnapshotEntry::File(..) if !self.affects_objects(path, now) => false,
+            SnapshotEntry::File(repository, id) => {
                 let git = &self.repositories[*repository];
                 let below = path.strip_prefix(&git.root).unwrap_or(path);
                 !(git.tracks(below) && git.is_same(below, *id))
             }
-            Entry::Link(repository, id) => {
+            SnapshotEntry::Link(repository, id) => {
                 let target = self.content(*repository, *id, path).unwrap_or_default();
                 fs::read_link(path).map_or(true, |now| now.as_os_str().as_encoded_bytes() != target)
                     || self.find(path).is_ok() && !path.exists()
@@ -77,7 +82,7 @@ impl GitSnapshot {
         let mut gaps = now
             .skipped
             .iter()
-            .filter(|skipped| skipped.outcome == Outcome::NotUnderstood);
+            .filter(|skipped| skipped.outcome == Outcome::NotChecked);
         now.sources.iter().any(|source| is_new(&source.medium))
             || now
                 .referenced
@@ -96,7 +101,7 @@ impl GitSnapshot {
             .filter(|_| self.later.is_none());
         let targets = links.filter_map(|link| {
             let now = fs::canonicalize(&link).ok()?;
-            let is_same = matches!(self.find(&link), Ok(Target::Tracked(then, _) | Target::Outside(then)) if then == now);
+            let is_same = matches!(self.find(&link), Ok(ResolvedPath::Tracked(then, _) | ResolvedPath::Outside(then)) if then == now);
             (!is_same).then_some(now)
         });
         targets.collect()
@@ -113,18 +118,22 @@ impl GitSnapshot {
     pub fn has_changed(&self, path: &Path) -> bool {
         if let Some(later) = &self.later {
             let [then, now] = [self, later].map(|commit| match commit.find(path) {
-                Ok(Target::Tracked(_, Entry::File(_, id))) => Some(*id),
+                Ok(ResolvedPath::Tracked(_, SnapshotEntry::File(_, id))) => Some(*id),
                 _ => None,
             });
             return then != now;
         }
         match (self.find(path), fs::canonicalize(path)) {
-            (Ok(Target::Tracked(then, _) | Target::Outside(then)), Ok(now)) if then != now => true,
-            (Ok(Target::Tracked(file, Entry::File(repository, id))), Ok(_)) => {
+            (Ok(ResolvedPath::Tracked(then, _) | ResolvedPath::Outside(then)), Ok(now))
+                if then != now =>
+            {
+                true
+            }
+            (Ok(ResolvedPath::Tracked(file, SnapshotEntry::File(repository, id))), Ok(_)) => {
                 let git = &self.repositories[*repository];
                 !git.is_same(file.strip_prefix(&git.root).unwrap_or(&file), *id)
             }
-            (Ok(Target::Tracked(directory, Entry::Directory(names))), Ok(_)) => {
+            (Ok(ResolvedPath::Tracked(directory, SnapshotEntry::Directory(names))), Ok(_)) => {
                 let is_gone = |name| directory.join(name).symlink_metadata().is_err();
                 names.iter().any(is_gone)
             }

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::{env, fs, io};
 
-use super::git::{Git, GitError, Id, TreeEntry};
+use super::git::{Git, GitError, GitObjectId, TreeEntry};
 use super::gitignore::{GIT, repository};
 use super::path::{lexical, shown};
 
@@ -31,7 +31,7 @@ pub enum Since {
 pub struct GitSnapshot {
     /// The repository, and those of its submodules.
     repositories: Vec<Git>,
-    entries: HashMap<PathBuf, Entry>,
+    entries: HashMap<PathBuf, SnapshotEntry>,
     current: PathBuf,
     /// The commit to check instead of the work tree.
     later: Option<Arc<Self>>,
@@ -40,19 +40,19 @@ pub struct GitSnapshot {
 
 /// An entry of the snapshot.
 #[derive(Debug)]
-pub(super) enum Entry {
+pub(super) enum SnapshotEntry {
     /// A directory, with the names in it.
     Directory(Vec<OsString>),
     /// A file, with the index of its repository.
-    File(usize, Id),
+    File(usize, GitObjectId),
     /// A link, with the index of its repository.
-    Link(usize, Id),
+    Link(usize, GitObjectId),
 }
 
 /// The target of a path, with links resolved.
-pub(super) enum Target<'p> {
+pub(super) enum ResolvedPath<'p> {
     /// To an entry of the commit.
-    Tracked(PathBuf, &'p Entry),
+    Tracked(PathBuf, &'p SnapshotEntry),
     /// Out of the work tree. Such files are read from the disk.
     Outside(PathBuf),
 }
@@ -79,7 +79,7 @@ impl GitSnapshot {
         };
         let mut past = Self {
             repositories: vec![git],
-            entries: HashMap::from([(root, Entry::Directory(Vec::new()))]),
+            entries: HashMap::from([(root, SnapshotEntry::Directory(Vec::new()))]),
             current,
             later,
             read_errors: Mutex::default(),
@@ -97,7 +97,7 @@ impl GitSnapshot {
     }
 
     /// Adds the entries of a commit, and those of its submodules that are checked out.
-    fn add(&mut self, repository: usize, commit: Id) -> Result<(), GitError> {
+    fn add(&mut self, repository: usize, commit: GitObjectId) -> Result<(), GitError> {
         let git = &self.repositories[repository];
         let root = git.root.clone();
         let mut held = Vec::new();
@@ -108,8 +108,8 @@ impl GitSnapshot {
         })?;
         for (path, entry) in held {
             match entry {
-                TreeEntry::File(id) => self.put(path, Entry::File(repository, id)),
-                TreeEntry::Link(id) => self.put(path, Entry::Link(repository, id)),
+                TreeEntry::File(id) => self.put(path, SnapshotEntry::File(repository, id)),
+                TreeEntry::Link(id) => self.put(path, SnapshotEntry::Link(repository, id)),
                 TreeEntry::Submodule(commit) if path.join(GIT).exists() => {
                     let git = Git::open(&path)?;
                     if !git.has(commit) {
@@ -122,7 +122,7 @@ impl GitSnapshot {
                         ));
                     }
                     self.repositories.push(git);
-                    self.put(path, Entry::Directory(Vec::new()));
+                    self.put(path, SnapshotEntry::Directory(Vec::new()));
                     self.add(self.repositories.len() - 1, commit)?;
                 }
                 TreeEntry::Submodule(_) => {}
@@ -132,7 +132,7 @@ impl GitSnapshot {
     }
 
     /// Adds an entry and its parent directories.
-    fn put(&mut self, path: PathBuf, entry: Entry) {
+    fn put(&mut self, path: PathBuf, entry: SnapshotEntry) {
         let (parent, name) = (path.parent().map(Path::to_owned), path.file_name());
         let name = name.map(OsString::from);
         if self.entries.insert(path, entry).is_some() {
@@ -142,8 +142,8 @@ impl GitSnapshot {
             return;
         };
         match self.entries.get_mut(&parent) {
-            Some(Entry::Directory(names)) => names.push(name),
-            _ => self.put(parent.clone(), Entry::Directory(vec![name])),
+            Some(SnapshotEntry::Directory(names)) => names.push(name),
+            _ => self.put(parent.clone(), SnapshotEntry::Directory(vec![name])),
         }
     }
 
@@ -151,7 +151,7 @@ impl GitSnapshot {
     ///
     /// # Errors
     /// If the path does not exist, or links form a loop.
-    pub(super) fn find(&self, path: &Path) -> io::Result<Target<'_>> {
+    pub(super) fn find(&self, path: &Path) -> io::Result<ResolvedPath<'_>> {
         let mut rest = lexical(&self.current.join(path));
         for _ in 0..MAX_LINKS {
             let Some(link) = self.first_link(&rest) else {
@@ -163,13 +163,13 @@ impl GitSnapshot {
     }
 
     /// Looks up a path that has no links.
-    fn at(&self, path: PathBuf) -> io::Result<Target<'_>> {
+    fn at(&self, path: PathBuf) -> io::Result<ResolvedPath<'_>> {
         match self.entries.get(&path) {
-            Some(entry) => Ok(Target::Tracked(path, entry)),
+            Some(entry) => Ok(ResolvedPath::Tracked(path, entry)),
             None if path.starts_with(self.root()) => Err(io::ErrorKind::NotFound.into()),
             None => match fs::canonicalize(&path)? {
                 inside if inside.starts_with(self.root()) && inside != path => self.find(&inside),
-                outside => Ok(Target::Outside(outside)),
+                outside => Ok(ResolvedPath::Outside(outside)),
             },
         }
     }
@@ -181,7 +181,7 @@ impl GitSnapshot {
         let mut names = below.components();
         while let Some(name) = names.next() {
             let here = directory.join(name);
-            if let Some(Entry::Link(repository, id)) = self.entries.get(&here) {
+            if let Some(SnapshotEntry::Link(repository, id)) = self.entries.get(&here) {
                 let target = self.content(*repository, *id, &here);
                 let target = target.map_err(io::Error::other).map(|target| {
                     let target = String::from_utf8_lossy(&target).into_owned();
@@ -195,7 +195,7 @@ impl GitSnapshot {
     }
 
     /// The entry at a path, without following links.
-    pub(super) fn entry(&self, path: &Path) -> Option<&Entry> {
+    pub(super) fn entry(&self, path: &Path) -> Option<&SnapshotEntry> {
         self.entries.get(path)
     }
 
@@ -203,7 +203,7 @@ impl GitSnapshot {
     pub(super) fn content(
         &self,
         repository: usize,
-        id: Id,
+        id: GitObjectId,
         path: &Path,
     ) -> Result<Vec<u8>, GitError> {
         self.repositories[repository].content(id).map_err(|error| {
@@ -233,7 +233,7 @@ impl GitSnapshot {
     pub fn had_document(&self, file: &str, byte: u32) -> bool {
         let path = Path::new(file);
         let then = match self.find(path) {
-            Ok(Target::Tracked(place, Entry::File(repository, id))) => {
+            Ok(ResolvedPath::Tracked(place, SnapshotEntry::File(repository, id))) => {
                 self.content(*repository, *id, &place).ok()
             }
             _ => None,

@@ -7,11 +7,11 @@ const NAMES: [&str; 2] = ["linguist-vendored", "linguist-generated"];
 
 /// The lines of one `.gitattributes` that set or unset one of the attributes of Linguist.
 #[derive(Debug)]
-pub struct Attributes([Patterns; NAMES.len()]);
+pub struct Attributes([AttributePatterns; NAMES.len()]);
 
 /// The patterns of one attribute. Those that unset it are negated.
 #[derive(Debug)]
-struct Patterns {
+struct AttributePatterns {
     matcher: Gitignore,
     lines: Vec<(String, u32)>,
 }
@@ -43,7 +43,7 @@ impl Attributes {
                 }
             }
             let matcher = builder.build().unwrap_or_else(|_| Gitignore::empty());
-            Patterns { matcher, lines }
+            AttributePatterns { matcher, lines }
         }))
     }
 

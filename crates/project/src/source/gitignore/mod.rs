@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
-use super::files::Files;
+use super::files::Storage;
 use super::git::Git;
 use super::read::read_small;
 
@@ -19,7 +19,7 @@ pub(super) const GIT: &str = ".git";
 
 /// The patterns that apply in one directory, outermost first.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Rules {
+pub(super) struct IgnoreStack {
     stack: Vec<(PathBuf, Arc<Gitignore>)>,
     /// The last directory that was ignored. A walk enters it if it contains tracked files.
     ignored: Option<PathBuf>,
@@ -33,15 +33,15 @@ pub(super) struct TrackedFiles(HashMap<PathBuf, Option<Git>>);
 #[derive(Debug, Default)]
 pub(super) struct IgnoredFiles {
     /// The storage of the `.gitignore` files.
-    files: Files,
+    files: Storage,
     /// By directory; `None` if it is ignored.
-    rules: HashMap<PathBuf, Option<Rules>>,
+    rules: HashMap<PathBuf, Option<IgnoreStack>>,
     tracked: TrackedFiles,
 }
 
 impl IgnoredFiles {
     /// Uses the `.gitignore` files of this storage.
-    pub(super) fn of(files: Files) -> Self {
+    pub(super) fn of(files: Storage) -> Self {
         Self {
             files,
             ..Self::default()
@@ -62,13 +62,15 @@ impl IgnoredFiles {
         root.join(GIT).exists() && !clones.chain([path]).all(|one| self.tracked.contains(one))
     }
 
-    fn rules_in(&mut self, directory: &Path, root: &Path) -> Option<Rules> {
+    fn rules_in(&mut self, directory: &Path, root: &Path) -> Option<IgnoreStack> {
         let above = directory.ancestors();
         let unknown =
             above.take_while(|above| above.starts_with(root) && !self.rules.contains_key(*above));
         for directory in unknown.collect::<Vec<_>>().into_iter().rev() {
             let outer = directory.parent().filter(|_| directory != root);
-            let mut rules = outer.map_or(Some(Rules::default()), |outer| self.rules[outer].clone());
+            let mut rules = outer.map_or(Some(IgnoreStack::default()), |outer| {
+                self.rules[outer].clone()
+            });
             rules.take_if(|rules| rules.ignores(directory, true));
             if let Some(rules) = &mut rules {
                 rules.enter_repository(directory);
@@ -96,9 +98,9 @@ impl TrackedFiles {
     }
 }
 
-impl Rules {
+impl IgnoreStack {
     /// The patterns above a directory, up to the root of its repository; `None` if the directory is ignored.
-    pub(super) fn above(directory: &Path, files: &Files) -> Option<Self> {
+    pub(super) fn above(directory: &Path, files: &Storage) -> Option<Self> {
         let mut rules = Self::default();
         if directory.join(GIT).exists() {
             return Some(rules);
@@ -124,7 +126,7 @@ impl Rules {
     }
 
     /// Adds the `.gitignore` of a directory, if it has one. Like Git, does not follow a link to one.
-    pub(super) fn enter(&mut self, directory: &Path, files: &Files) {
+    pub(super) fn enter(&mut self, directory: &Path, files: &Storage) {
         self.add(directory, &directory.join(".gitignore"), files);
     }
 
@@ -133,7 +135,7 @@ impl Rules {
         let git = root.join(GIT);
         if git.exists() {
             let file = common_directory(&git).join("info/exclude");
-            self.add(root, &file, &Files::default());
+            self.add(root, &file, &Storage::default());
         }
     }
 
@@ -166,7 +168,7 @@ impl Rules {
         false
     }
 
-    fn add(&mut self, directory: &Path, file: &Path, files: &Files) {
+    fn add(&mut self, directory: &Path, file: &Path, files: &Storage) {
         let is_file = files.is_file(file) && !files.is_link(file);
         let Some(text) = is_file.then(|| files.read_small(file)).flatten() else {
             return;
@@ -236,10 +238,10 @@ impl IgnorePatterns {
 
 /// Whether Git ignores the absolute path, which does not have to exist.
 pub(super) fn is_ignored(path: &Path) -> bool {
-    let (Some(directory), files) = (path.parent(), Files::default()) else {
+    let (Some(directory), files) = (path.parent(), Storage::default()) else {
         return false;
     };
-    let matches = Rules::above(directory, &files).is_none_or(|mut rules| {
+    let matches = IgnoreStack::above(directory, &files).is_none_or(|mut rules| {
         rules.enter(directory, &files);
         rules.ignores(path, !path.is_file())
     });

@@ -1,21 +1,6 @@
-//! The roles of containers and of cluster components. The rule format names both.
+//! The programs that a cluster consists of.
 
 use serde::{Deserialize, Serialize};
-
-/// When a container runs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Deserialize, Serialize)]
-#[cfg_attr(feature = "schemars", derive(schemars::JsonSchema))]
-#[serde(rename_all = "lowercase")]
-pub enum Role {
-    /// With the pod.
-    Regular,
-    /// An init container with `restartPolicy: Always`, which keeps running (KEP-753).
-    Sidecar,
-    /// It runs to completion before the other containers start.
-    Init,
-    /// Added by hand to a running pod.
-    Ephemeral,
-}
 
 /// A component of the control plane, or of every node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Deserialize, Serialize)]
