@@ -60,7 +60,7 @@ runs:
     - name: Install seaworthy
       id: install
       shell: bash
-      run: '"$GITHUB_ACTION_PATH/action/install.sh"'
+      run: '"$GITHUB_ACTION_PATH/packaging/action/install.sh"'
       env:
         SEAWORTHY_VERSION: ${{ inputs.version }}
         SEAWORTHY_CHECKSUM: ${{ inputs.checksum }}
@@ -68,7 +68,7 @@ runs:
     - name: Lint
       id: run
       shell: bash
-      run: '"$GITHUB_ACTION_PATH/action/run.sh"'
+      run: '"$GITHUB_ACTION_PATH/packaging/action/run.sh"'
       env:
         SEAWORTHY_PATHS: ${{ inputs.paths }}
         SEAWORTHY_ARGS: ${{ inputs.args }}

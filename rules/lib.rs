@@ -1,4 +1,10 @@
-//! The rules that a schema cannot express, one per file: `<group>/<id>.rs`.
+//! The built-in rules. Each is `<group>/<id>.yaml`, with `<id>.rs` beside it if it needs code.
+//!
+//! [`rules`] loads them, and [`embedded`] has their files. The other `.rs` files of a group hold what its rules share, and `tables/`
+//! has long lists of facts. `CONTRIBUTING.md` shows how to add a rule.
+//!
+//! A rule sees objects and its parameters. It must not know the configuration, the renderers, the reports or the disk.
+#![forbid(unsafe_code)]
 
 /// The rows of `tables/<name>.table`, as a constant slice.
 macro_rules! table {
@@ -33,12 +39,11 @@ mod secrets;
 mod security;
 mod storage;
 
-pub use secrets::scan::{credentials_by_form, credentials_by_name, secret_data};
-
-use seaworthy_engine::Rule;
+use seaworthy_engine::{Rule, RuleDefinition};
 
 pub use embedded::check_of;
 pub use peers::{PEERS, canonical_peer_id, has_peer_id};
+pub use secrets::scan::{credentials_by_form, credentials_by_name, secret_data};
 
 /// What the rules know about a platform, for `seaworthy survey`.
 pub mod platform {
@@ -49,7 +54,6 @@ pub mod platform {
     pub use crate::control_plane::{MemberRole, configured_versions, control_planes};
     pub use crate::monitoring::{Alerting, configurations};
 }
-use seaworthy_engine::RuleDefinition;
 
 /// Returns all built-in rules, sorted by ID.
 ///

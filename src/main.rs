@@ -3,9 +3,7 @@
 
 use std::process::ExitCode;
 
-use seaworthy::cli::{
-    Invocation, {self},
-};
+use seaworthy::cli::{self, Invocation};
 use seaworthy::commands;
 
 fn main() -> ExitCode {

@@ -173,7 +173,8 @@ fn errors_are_reported() {
 #[test]
 fn the_problem_matcher_reads_every_concise_line() {
     let matcher: Value =
-        serde_yaml::from_str(&fs::read_to_string("action/matcher.json").unwrap()).unwrap();
+        serde_yaml::from_str(&fs::read_to_string("packaging/action/matcher.json").unwrap())
+            .unwrap();
     let pattern = &matcher["problemMatcher"][0]["pattern"][0];
     let regexp = regex::Regex::new(pattern["regexp"].as_str().unwrap()).unwrap();
     let group = |name: &str| usize::try_from(pattern[name].as_u64().unwrap()).unwrap();

@@ -1,7 +1,7 @@
-//! Generates `docs/coverage.md` from the rules and `tables/peers.yaml`, and compares the rules with an independent
+//! Generates `docs/coverage.md` from the rules and `tables/peers.table`, and compares the rules with an independent
 //! mapping.
 //!
-//! `SEAWORTHY_WRITE=1 cargo test --test coverage` writes the page.
+//! `SEAWORTHY_WRITE=1 cargo test --test program coverage::` writes the page.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -29,7 +29,7 @@ struct Without {
 }
 
 fn peers() -> BTreeMap<String, Peer> {
-    serde_yaml::from_str(&fs::read_to_string("tables/peers.yaml").unwrap()).unwrap()
+    serde_yaml::from_str(&fs::read_to_string("rules/tables/peers.table").unwrap()).unwrap()
 }
 
 /// The rules that cover each check of a linter.
@@ -80,7 +80,7 @@ fn the_page_matches_the_rules() {
     let first = written.lines().zip(page.lines()).find(differs);
     assert!(
         written == page,
-        "`SEAWORTHY_WRITE=1 cargo test --test coverage` writes docs/coverage.md; first in {first:?}"
+        "`SEAWORTHY_WRITE=1 cargo test --test program coverage::` writes docs/coverage.md; first in {first:?}"
     );
 }
 

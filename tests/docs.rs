@@ -143,7 +143,7 @@ fn recipe_manifests_have_no_findings() {
 #[test]
 fn every_rule_key_is_documented() {
     let page = fs::read_to_string("docs/rules.md").unwrap();
-    let format = fs::read_to_string("src/rule/file.rs").unwrap();
+    let format = fs::read_to_string("crates/engine/src/file/mod.rs").unwrap();
     let mut words: Vec<_> = format
         .lines()
         .filter_map(|line| line.trim().strip_prefix("pub ")?.split_once(": "))
@@ -318,7 +318,7 @@ mod real_output {
         let changed = |(shown, real): &(&str, &str)| shown != real;
         let lines = text.lines().zip(expected.lines()).find(changed);
         Some(format!(
-            "{} does not show what is printed, which `SEAWORTHY_WRITE=1 cargo test --test docs` changes; first in: {lines:?}",
+            "{} does not show what is printed, which `SEAWORTHY_WRITE=1 cargo test --test program docs::` changes; first in: {lines:?}",
             file.display()
         ))
     }

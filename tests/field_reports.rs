@@ -7,9 +7,7 @@
     reason = "a helper that fails is a test that fails"
 )]
 
-use std::fs::{
-    File, {self},
-};
+use std::fs::{self, File};
 use std::path::Path;
 use std::process::{Command, ExitCode};
 

@@ -5,12 +5,8 @@
 use std::fs;
 
 use seaworthy::config::Selection;
-use seaworthy::lint::{
-    Linter, {self},
-};
-use seaworthy_project::source::{
-    Excludes, {self},
-};
+use seaworthy::lint::{self, Linter};
+use seaworthy_project::source::{self, Excludes};
 use seaworthy_testing::heap;
 
 const POD: &str = "apiVersion: v1

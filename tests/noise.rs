@@ -13,9 +13,7 @@ use seaworthy::config::Selection;
 use seaworthy::lint::{Input, Linter};
 use seaworthy_base::finding::{Report, Severity};
 use seaworthy_engine::Rule;
-use seaworthy_project::source::{
-    Excludes, SourceKind, {self},
-};
+use seaworthy_project::source::{self, Excludes, SourceKind};
 use seaworthy_report::{Format, View, shown};
 use seaworthy_testing::{needs_shared, shared};
 
@@ -148,7 +146,7 @@ fn page(rows: &BTreeMap<String, Row>, rules: &[Rule], charts: usize) -> String {
         "{handwritten}{TABLE_HEADING}\n\n\
          Errors and warnings of the default rules on five public projects, and on the `helm template` output of {charts} public charts\n\
          with default values. Correct findings are counted too. `advice` counts `info` findings, which are hidden by default.\n\n\
-         `SEAWORTHY_WRITE=1 cargo test --test noise` writes this section.\n\n"
+         `SEAWORTHY_WRITE=1 cargo test --test program noise::` writes this section.\n\n"
     );
     let projects = PROJECTS.join(" | ");
     writeln!(

@@ -1,6 +1,6 @@
 //! The JSON Schema for rule files agrees with the reader.
 //!
-//! `SEAWORTHY_WRITE=1 cargo test --test rule_file` updates it.
+//! `SEAWORTHY_WRITE=1 cargo test --test program rule_file::` updates it.
 
 use std::fs;
 use std::path::PathBuf;
@@ -24,7 +24,7 @@ fn the_schema_is_the_committed_one() {
         fs::write(COMMITTED, &generated).unwrap();
     }
     let committed = fs::read_to_string(COMMITTED).unwrap_or_default();
-    let way_out = "`SEAWORTHY_WRITE=1 cargo test --test rule_file` writes it";
+    let way_out = "`SEAWORTHY_WRITE=1 cargo test --test program rule_file::` writes it";
     assert!(committed == generated, "{COMMITTED} is another: {way_out}");
     assert!(jsonschema::draft7::meta::is_valid(&schema()));
 }

@@ -96,7 +96,7 @@ fn the_pages_are_written_and_their_links_lead_somewhere() {
         write(&src.join(path), text);
     }
     for file in ["book.toml", "wide.css"] {
-        fs::copy(Path::new("site").join(file), folder.join(file)).unwrap();
+        fs::copy(Path::new("docs/site").join(file), folder.join(file)).unwrap();
     }
     let broken = broken_links(&pages);
     assert!(broken.is_empty(), "{}", broken.join("\n"));
@@ -220,17 +220,15 @@ fn pages() -> Pages {
     let mut pages = Pages::new();
     for entry in fs::read_dir("docs").unwrap() {
         let path = entry.unwrap().path();
+        if path.is_dir() {
+            continue;
+        }
         let name = path.file_name().unwrap().to_str().unwrap().to_owned();
         // Files next to `docs/` are placed next to the pages.
         let text = fs::read_to_string(&path).unwrap().replace("](../", "](");
         pages.insert(name, text);
     }
-    for beside in [
-        "action.yml",
-        "action/matcher.json",
-        "seaworthy.schema.json",
-        "seaworthy-rule.schema.json",
-    ] {
+    for beside in ["action.yml", "packaging/action/matcher.json"] {
         pages.insert(beside.to_owned(), fs::read_to_string(beside).unwrap());
     }
     for rule in &rules {

@@ -1,4 +1,4 @@
-//! Checks the countable parts of the writing style in `rules/` and `src/checks/`.
+//! Checks the countable parts of the writing style in `rules/`.
 //!
 //! Messages are read from the carets in each rule's examples. `tests/rules.rs` proves that the rules print exactly these.
 
@@ -113,16 +113,21 @@ type Texts = Vec<(Part, String)>;
 
 /// The texts of every file, with the file's name.
 static FILES: LazyLock<Vec<(String, Texts)>> = LazyLock::new(|| {
-    let entries = ["rules", "src/checks"].into_iter().flat_map(WalkDir::new);
+    let entries = WalkDir::new("rules").min_depth(2).into_iter();
     let paths = entries.map(|entry| entry.unwrap().into_path());
-    let files = paths.filter(|path| path.is_file()).map(|path| {
-        let source = fs::read_to_string(&path).unwrap();
-        let texts = match path.starts_with("rules") {
-            true => rule_texts(&source),
-            false => comments(&source, "//"),
-        };
-        (path.file_stem().unwrap().display().to_string(), texts)
-    });
+    let files = paths
+        .filter(|path| path.is_file() && !path.starts_with("rules/tables"))
+        .map(|path| {
+            let source = fs::read_to_string(&path).unwrap();
+            let texts = match path
+                .extension()
+                .is_some_and(|extension| extension == "yaml")
+            {
+                true => rule_texts(&source),
+                false => comments(&source, "//"),
+            };
+            (path.file_stem().unwrap().display().to_string(), texts)
+        });
     files.collect()
 });
 

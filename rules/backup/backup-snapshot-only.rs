@@ -6,9 +6,7 @@ use seaworthy_model::{Object, ObjectSet, VolumeTrait, provisioner_has};
 use seaworthy_yaml::Node;
 
 use super::jobs::makes_backups;
-use super::velero::{
-    Schedule, VeleroServers, {self},
-};
+use super::velero::{self, Schedule, VeleroServers};
 
 pub(crate) fn check(context: &SetContext) {
     let has_snapshots = context.objects.iter().any(|object| {

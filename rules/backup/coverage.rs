@@ -10,9 +10,7 @@ use seaworthy_yaml::{Kind, Node};
 use super::claims::DataClaim;
 use super::jobs::{is_release_with_backups, makes_backups};
 use super::table;
-use super::velero::{
-    Schedule, texts, {self},
-};
+use super::velero::{self, Schedule, texts};
 
 /// All backups in a set.
 #[derive(Debug)]

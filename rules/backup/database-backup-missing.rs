@@ -8,9 +8,7 @@ use seaworthy_model::{Object, ObjectSet, select_all};
 use seaworthy_yaml::Node;
 
 use super::coverage::BackupCoverage;
-use super::table::{
-    DatabaseKind, {self},
-};
+use super::table::{self, DatabaseKind};
 
 pub(crate) fn check(context: &SetContext) {
     let databases: Vec<_> = context

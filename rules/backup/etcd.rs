@@ -185,7 +185,7 @@ impl<'t> ClusterDefinition<'t> {
     }
 }
 
-/// The commands from `tables/backups.yaml` that back up etcd.
+/// The commands from `tables/backups.table` that back up etcd.
 const PROGRAMS: &[&str] = &[
     "etcdctl snapshot",
     "etcdutl snapshot",

@@ -1,4 +1,4 @@
-//! Facts about backup products and databases, from `tables/backups.yaml`.
+//! Facts about backup products and databases, from `tables/backups.table`.
 
 use seaworthy_base::value::ImageReference;
 use seaworthy_model::Object;
@@ -88,7 +88,7 @@ pub(super) fn database(object: &Object) -> Option<&'static DatabaseKind> {
     rows.find(|row| object.is(row.kind.0, row.kind.1))
 }
 
-/// The program of `tables/backups.yaml` that a container runs to copy data elsewhere.
+/// The program of `tables/backups.table` that a container runs to copy data elsewhere.
 pub(super) fn dump_program(container: Node) -> Option<&'static str> {
     let lists = ["command", "args"].into_iter();
     let words = lists.flat_map(|list| container.items_at(list));

@@ -5,9 +5,7 @@ use seaworthy_engine::{Anchor, SetContext};
 use seaworthy_model::ObjectSet;
 use seaworthy_model::graph::{ObjectRef, may_share_namespace};
 
-use super::velero::{
-    VeleroServers, {self},
-};
+use super::velero::{self, VeleroServers};
 use crate::references::missing::missing;
 
 /// The kind that defines a backup target.

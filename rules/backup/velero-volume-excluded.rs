@@ -120,19 +120,21 @@ fn is_lost(
         .claim
         .split('-')
         .any(|word| matches!(word, "cache" | "tmp" | "scratch"));
-    namespace.is_some()
-        && schedule.takes(namespace)
-        && schedule.selects(&[labels])
-        && !is_annotated
-        && !is_disposable
-        && !by_other_schedule()
-        && coverage
-            .backup_of_names(names.into_iter(), namespace)
-            .is_none()
-        && coverage.backup_of_namespace(namespace).is_none()
-        && set.objects[schedule.object]
+    let is_in_scope =
+        namespace.is_some() && schedule.takes(namespace) && schedule.selects(&[labels]);
+    let has_other_backup = || {
+        by_other_schedule()
+            || coverage
+                .backup_of_names(names.into_iter(), namespace)
+                .is_some()
+            || coverage.backup_of_namespace(namespace).is_some()
+    };
+    let is_intended = is_annotated
+        || is_disposable
+        || set.objects[schedule.object]
             .annotation("seaworthy/backup")
-            .is_none()
+            .is_some();
+    is_in_scope && !is_intended && !has_other_backup()
 }
 
 /// Returns the case, location and message if a schedule omits volumes.

@@ -5,9 +5,7 @@ use std::borrow::Cow;
 use rustc_hash::FxHashMap;
 use seaworthy_base::finding::Severity;
 use seaworthy_engine::SetContext;
-use seaworthy_model::access::{
-    Access, {self},
-};
+use seaworthy_model::access::{self, Access};
 use seaworthy_model::{ChartRelease, ObjectSet, Workload};
 use seaworthy_yaml::Node;
 

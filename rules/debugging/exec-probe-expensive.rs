@@ -4,9 +4,7 @@ use seaworthy_engine::{Anchor, ContainerContext};
 use seaworthy_model::defaults;
 use seaworthy_yaml::Node;
 
-use super::command::{
-    CommandLine, {self},
-};
+use super::command::{self, CommandLine};
 use crate::reliability::probe::PROBES;
 
 /// Programs that are slow to start: virtual machines, interpreters and tools that use them.

@@ -2,9 +2,7 @@
 
 use seaworthy_engine::ContainerContext;
 
-use super::command::{
-    CommandLine, commands, {self},
-};
+use super::command::{self, CommandLine, commands};
 
 pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     let Some(CommandLine::Script(script)) = CommandLine::from_container(context.node) else {
@@ -55,15 +53,15 @@ fn daemon<'s>((command, next): &(&'s str, &str)) -> Option<&'s str> {
     let mut words = command.split_whitespace();
     let program = words.next()?;
     let rest: Vec<&str> = words.collect();
-    let is_service = program == "service" && rest.get(1) == Some(&"start")
-        || program == "systemctl" && rest.first() == Some(&"start")
-        || command::name(program) == "apachectl" && rest.first() == Some(&"start")
-        || program.starts_with("/etc/init.d/") && rest.first() == Some(&"start")
-        || command::name(program) == "catalina.sh" && rest.first() == Some(&"start")
-        || matches!(
-            command::name(program),
-            "startup.sh" | "start-all.sh" | "start-dfs.sh"
-        );
+    let name = command::name(program);
+    let has_start_at = |index: usize| rest.get(index) == Some(&"start");
+    let is_control_script = program == "systemctl"
+        || program.starts_with("/etc/init.d/")
+        || matches!(name, "apachectl" | "catalina.sh");
+    let is_start_script = matches!(name, "startup.sh" | "start-all.sh" | "start-dfs.sh");
+    let is_service = program == "service" && has_start_at(1)
+        || is_control_script && has_start_at(0)
+        || is_start_script;
     let is_background = *next == "&" && (!SMALL.contains(&command::name(program)));
     match program {
         _ if is_service => Some(command),

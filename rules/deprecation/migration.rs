@@ -2,9 +2,7 @@
 //!
 //! Kubernetes: <https://kubernetes.io/docs/reference/using-api/deprecation-guide/>.
 
-use seaworthy_base::finding::Applicability::{
-    Safe, Unsafe, {self},
-};
+use seaworthy_base::finding::Applicability::{self, Safe, Unsafe};
 use seaworthy_base::finding::Operation;
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::fix::FixBuilder;

@@ -1,4 +1,4 @@
-//! Deprecated and removed parts of current APIs, generated from `tables/retired.yaml`.
+//! Deprecated and removed parts of current APIs, generated from `tables/retired.table`.
 
 use seaworthy_base::value::Version;
 use seaworthy_model::Cluster;

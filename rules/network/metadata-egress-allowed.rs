@@ -4,9 +4,7 @@ use seaworthy_base::value::Cidr;
 use seaworthy_engine::ObjectContext;
 use seaworthy_yaml::Node;
 
-use super::policy::{
-    Direction, {self},
-};
+use super::policy::{self, Direction};
 
 /// The metadata addresses of AWS (IPv4 and IPv6), Azure, Google and OpenStack.
 const ADDRESSES: &[&str] = &["169.254.169.254", "fd00:ec2::254"];

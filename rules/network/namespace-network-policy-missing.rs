@@ -4,9 +4,7 @@ use seaworthy_engine::ObjectContext;
 use seaworthy_model::Object;
 
 use super::cilium;
-use super::policy::{
-    Direction, MAX_POLICIES, OTHER_POLICIES, {self},
-};
+use super::policy::{self, Direction, MAX_POLICIES, OTHER_POLICIES};
 
 /// Namespaces of the system, whose pods come from elsewhere.
 const SYSTEM: &[&str] = &["kube-node-lease", "kube-public", "kube-system"];

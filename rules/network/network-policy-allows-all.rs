@@ -4,9 +4,7 @@ use seaworthy_engine::{Anchor, ObjectContext};
 use seaworthy_model::Selector;
 use seaworthy_yaml::Node;
 
-use super::policy::{
-    Direction, {self},
-};
+use super::policy::{self, Direction};
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let spec = context.node.get("spec")?;

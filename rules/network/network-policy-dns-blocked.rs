@@ -5,9 +5,7 @@ use seaworthy_engine::{Anchor, ObjectContext};
 use seaworthy_model::{Object, Selector};
 use seaworthy_yaml::Node;
 
-use super::policy::{
-    Direction, MAX_POLICIES, OTHER_POLICIES, {self},
-};
+use super::policy::{self, Direction, MAX_POLICIES, OTHER_POLICIES};
 
 /// The cluster DNS ports: standard, OpenShift and Gardener.
 const DNS_PORTS: &[i64] = &[53, 5353, 8053];

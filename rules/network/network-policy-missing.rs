@@ -3,9 +3,7 @@
 use seaworthy_engine::WorkloadContext;
 
 use super::cilium;
-use super::policy::{
-    Direction, MAX_POLICIES, OTHER_POLICIES, {self},
-};
+use super::policy::{self, Direction, MAX_POLICIES, OTHER_POLICIES};
 
 pub(crate) fn check(context: &WorkloadContext) {
     let workload = context.workload;

@@ -4,9 +4,7 @@ use rustc_hash::FxHashSet;
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::{ObjectContext, SetContext};
 use seaworthy_model::Object;
-use seaworthy_model::access::{
-    Access, {self},
-};
+use seaworthy_model::access::{self, Access};
 use seaworthy_yaml::Node;
 
 use super::roles;

@@ -6,9 +6,7 @@ use std::collections::{BTreeSet, VecDeque};
 use rustc_hash::{FxHashMap, FxHashSet};
 use seaworthy_base::finding::Label;
 use seaworthy_engine::label_of;
-use seaworthy_model::access::{
-    Access, {self},
-};
+use seaworthy_model::access::{self, Access};
 use seaworthy_model::{Object, ObjectSet};
 use seaworthy_yaml::Node;
 

@@ -159,7 +159,7 @@ fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<ReferenceTarget<
 
 const FIELDS: &[ReferenceRow] = table!("references");
 
-/// A field that refers to another object. `tables/checks/references.yaml` describes the columns.
+/// A field that refers to another object. `tables/references.table` describes the columns.
 struct ReferenceRow {
     case: &'static str,
     group: &'static str,

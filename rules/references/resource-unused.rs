@@ -9,9 +9,7 @@ use rustc_hash::FxHashSet;
 use seaworthy_base::finding::{Confidence, Severity};
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::{Params, SetContext};
-use seaworthy_model::access::{
-    Request, {self},
-};
+use seaworthy_model::access::{self, Request};
 use seaworthy_model::graph::ObjectRef;
 use seaworthy_model::{Object, ObjectSet};
 

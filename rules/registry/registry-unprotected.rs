@@ -6,9 +6,7 @@ use seaworthy_model::Workload;
 use seaworthy_model::graph::{Encryption, Graph};
 use seaworthy_yaml::Node;
 
-use super::exposure::{
-    RegistryExposure, authenticates, has_tunnel, is_annotated, {self},
-};
+use super::exposure::{self, RegistryExposure, authenticates, has_tunnel, is_annotated};
 use super::labels::{image_of, title};
 use super::node_config::{NodeConfig, is_loopback};
 use super::registries::{Registries, Registry};

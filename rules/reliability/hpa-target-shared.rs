@@ -5,9 +5,7 @@ use seaworthy_engine::{Anchor, ObjectContext, ViolationBuilder};
 use seaworthy_model::graph::{Autoscaler, Axis};
 use seaworthy_yaml::Node;
 
-use super::metrics::{
-    Metric, {self},
-};
+use super::metrics::{self, Metric};
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let graph = context.graph();

@@ -5,9 +5,7 @@ use seaworthy_engine::{Anchor, ObjectContext};
 use seaworthy_yaml::{Kind, Node, base64};
 
 use super::named;
-use super::shape::{
-    Credential, {self},
-};
+use super::shape::{self, Credential};
 
 pub(crate) fn check(context: &ObjectContext) {
     let object = context.object;

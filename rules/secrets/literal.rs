@@ -108,34 +108,43 @@ pub(super) fn password_in_url(text: &str) -> Option<&str> {
         .then_some(password)
 }
 
+/// Parts of values that are encrypted, or that fill a field which the program requires and ignores.
+const NO_SECRET: [&str; 12] = [
+    "+age:",
+    "llama",
+    "no-key",
+    "noauth",
+    "no-auth",
+    "dontcare",
+    "throwaway",
+    "nokey",
+    "not-",
+    "optional",
+    "required",
+    "unused",
+];
+
 /// Whether the text might be a secret. `credential-literal` reports known formats.
 pub(super) fn is_secret(text: &str) -> bool {
     let text = text.trim();
     let lower = text.to_ascii_lowercase();
+    let is_stand_in = || {
+        DUMMY_VALUES
+            .iter()
+            .chain(&NO_SECRET)
+            .any(|word| lower.contains(word))
+    };
+    let is_other_value = || {
+        let is_file = FILE_ENDINGS.iter().any(|ending| lower.ends_with(ending));
+        let is_prose = text.contains(char::is_whitespace);
+        let is_setting =
+            TYPES.contains(&&*lower) || is_number_or_duration(&lower) || is_list_of_settings(text);
+        is_file || is_prose || is_setting
+    };
     text.len() >= 3
         && is_given(text)
-        && !TYPES.contains(&&*lower)
-        && !DUMMY_VALUES.iter().any(|word| lower.contains(word))
-        && ![
-            "+age:",
-            "llama",
-            "no-key",
-            "noauth",
-            "no-auth",
-            "dontcare",
-            "throwaway",
-            "nokey",
-            "not-",
-            "optional",
-            "required",
-            "unused",
-        ]
-        .iter()
-        .any(|word| lower.contains(word))
-        && !is_number_or_duration(&lower)
-        && !is_list_of_settings(text)
-        && !FILE_ENDINGS.iter().any(|ending| lower.ends_with(ending))
-        && !text.contains(char::is_whitespace)
+        && !is_stand_in()
+        && !is_other_value()
         && shape::find(text).is_none()
 }
 
@@ -143,14 +152,14 @@ pub(super) fn is_secret(text: &str) -> bool {
 pub(super) fn is_given(text: &str) -> bool {
     let text = text.trim();
     let lower = text.to_ascii_lowercase();
-    !text.is_empty()
-        && !is_uppercase_placeholder(text)
-        && !placeholder::is_placeholder(text)
-        && !REFERENCES.iter().any(|start| lower.starts_with(start))
-        && !CHOICES.contains(&&*lower)
-        && !UNUSED.contains(&&*lower)
-        && !text.contains("$(")
-        && !text.contains("://")
+    let is_placeholder = || is_uppercase_placeholder(text) || placeholder::is_placeholder(text);
+    let is_reference = || {
+        REFERENCES.iter().any(|start| lower.starts_with(start))
+            || text.contains("$(")
+            || text.contains("://")
+    };
+    let is_option = || CHOICES.contains(&&*lower) || UNUSED.contains(&&*lower);
+    !(text.is_empty() || is_placeholder() || is_reference() || is_option())
 }
 
 /// Whether the text is a dummy such as `...` or `xxxxx` that is meant to be replaced.
@@ -170,18 +179,18 @@ pub(super) fn might_be_reference(name: &str, text: &str) -> bool {
         text.bytes()
             .all(|byte| is_part(byte) || matches!(byte, b'-' | b'.'))
     };
-    names::may_name_an_object(name)
-        && (is_all(|byte| byte.is_ascii_lowercase())
-            || text
-                .split('-')
-                .any(|word| matches!(word, "secrets" | "ssh" | "tls")))
-        || name.ends_with("_SECRET_KEY")
-            && text.contains('-')
-            && text.len() < 24
-            && !text.contains("secret")
-            && is_all(|byte| byte.is_ascii_lowercase())
-        || name == "accessKey" && is_all(|byte| byte.is_ascii_lowercase())
-        || names::may_name_a_key(name) && is_all(|byte| byte.is_ascii_alphabetic())
+    let is_lowercase = is_all(|byte| byte.is_ascii_lowercase());
+    let has_secret_word = || {
+        text.split('-')
+            .any(|word| matches!(word, "secrets" | "ssh" | "tls"))
+    };
+    let names_object = names::may_name_an_object(name) && (is_lowercase || has_secret_word());
+    let is_short_name =
+        is_lowercase && text.contains('-') && text.len() < 24 && !text.contains("secret");
+    let names_key = name.ends_with("_SECRET_KEY") && is_short_name
+        || name == "accessKey" && is_lowercase
+        || names::may_name_a_key(name) && is_all(|byte| byte.is_ascii_alphabetic());
+    names_object || names_key
 }
 
 /// Whether the text is an uppercase placeholder such as `GOOGLE_API_KEY_VAL` or `nvapi-NVKEY`.

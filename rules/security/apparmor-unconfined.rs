@@ -5,9 +5,7 @@ use seaworthy_engine::WorkloadContext;
 use seaworthy_model::{Container, PodSpec, Workload};
 use seaworthy_yaml::Node;
 
-use super::security_context::{
-    ContextField, {self},
-};
+use super::security_context::{self, ContextField};
 
 /// The prefix of the per-container annotation. The API server copies it to the field if that is unset (KEP-24).
 const ANNOTATION: &str = "container.apparmor.security.beta.kubernetes.io/";

@@ -4,9 +4,7 @@ use seaworthy_engine::{ViolationBuilder, WorkloadContext};
 use seaworthy_model::{Container, ContainerKind, PodSpec};
 use seaworthy_yaml::Node;
 
-use super::security_context::{
-    ContextField, {self},
-};
+use super::security_context::{self, ContextField};
 
 pub(crate) fn check(context: &WorkloadContext) {
     let pod = context.pod;

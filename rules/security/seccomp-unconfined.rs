@@ -3,9 +3,7 @@
 use seaworthy_engine::WorkloadContext;
 use seaworthy_model::Workload;
 
-use super::security_context::{
-    ContextField, {self},
-};
+use super::security_context::{self, ContextField};
 
 /// The first minor version with the field (KEP-135). Older versions use only annotations.
 const FIELD_SINCE: u8 = 19;

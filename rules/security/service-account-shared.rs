@@ -7,9 +7,7 @@ use seaworthy_engine::SetContext;
 use seaworthy_model::Workload;
 use seaworthy_yaml::Node;
 
-use super::account::{
-    AccountIndex, {self},
-};
+use super::account::{self, AccountIndex};
 
 /// Namespace and name of an account.
 type AccountKey<'t> = (Option<Cow<'t, str>>, Cow<'t, str>);

@@ -4,9 +4,7 @@ use seaworthy_engine::{Anchor, ObjectContext, SetContext};
 use seaworthy_model::Workload;
 use seaworthy_yaml::Node;
 
-use super::account::{
-    AccountIndex, {self},
-};
+use super::account::{self, AccountIndex};
 
 pub(crate) fn check(context: &SetContext) {
     let accounts = AccountIndex::of(context);

@@ -4,9 +4,7 @@ use seaworthy_base::value::ImageReference;
 use seaworthy_engine::WorkloadContext;
 use seaworthy_model::VolumeTrait;
 
-use super::database::{
-    DatabaseServer, {self},
-};
+use super::database::{self, DatabaseServer};
 use super::one_node::is_of;
 
 pub(crate) fn check(context: &WorkloadContext) {

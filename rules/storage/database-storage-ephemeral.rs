@@ -2,9 +2,7 @@
 
 use seaworthy_engine::{Anchor, WorkloadContext};
 
-use super::database::{
-    DatabaseServer, VolumeLifetime, {self},
-};
+use super::database::{self, DatabaseServer, VolumeLifetime};
 
 pub(crate) fn check(context: &WorkloadContext) {
     for server in database::servers(context) {

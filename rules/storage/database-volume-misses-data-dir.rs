@@ -3,9 +3,7 @@
 use seaworthy_base::value::path;
 use seaworthy_engine::{ViolationBuilder, WorkloadContext};
 
-use super::database::{
-    DatabaseMount, DatabaseServer, {self},
-};
+use super::database::{self, DatabaseMount, DatabaseServer};
 
 pub(crate) fn check(context: &WorkloadContext) {
     for server in database::servers(context) {

@@ -2,9 +2,7 @@
 
 use seaworthy_engine::WorkloadContext;
 
-use super::host_path::{
-    HostPath, PodPurpose, {self},
-};
+use super::host_path::{self, HostPath, PodPurpose};
 
 /// Directories that give control of the node or reveal other pods' secrets.
 const SENSITIVE: &[&str] = &[

@@ -2,9 +2,7 @@
 
 use seaworthy_engine::WorkloadContext;
 
-use super::host_path::{
-    HostPath, PodPurpose, {self},
-};
+use super::host_path::{self, HostPath, PodPurpose};
 
 /// System directories that hold no application data.
 const SYSTEM_PATHS: &[&str] = &[

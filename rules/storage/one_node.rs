@@ -32,14 +32,15 @@ pub(super) fn is_on_one_node(set: &ObjectSet, workload: Workload, used: &ClaimUs
 
     let term = "/affinity/podAffinity/requiredDuringSchedulingIgnoredDuringExecution";
     let mut terms = pod.at(term).into_iter().flat_map(Node::items);
-    is_local
+    let is_volume_on_node = is_local
         || is_of_local_path_chart(set, used)
         || used
             .claim
-            .is_some_and(|claim| has_volume(set, claim, VolumeTrait::NodeLocal))
-        || set.cluster.nodes == Some(1)
+            .is_some_and(|claim| has_volume(set, claim, VolumeTrait::NodeLocal));
+    let are_pods_together = set.cluster.nodes == Some(1)
         || selects_one_node(pod)
-        || terms.any(|term| term.has_text("topologyKey", "kubernetes.io/hostname"))
+        || terms.any(|term| term.has_text("topologyKey", "kubernetes.io/hostname"));
+    is_volume_on_node || are_pods_together
 }
 
 /// Whether a pod spec names its node.

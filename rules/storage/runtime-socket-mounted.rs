@@ -3,9 +3,7 @@
 use seaworthy_base::value::path;
 use seaworthy_engine::WorkloadContext;
 
-use super::host_path::{
-    PodPurpose, {self},
-};
+use super::host_path::{self, PodPurpose};
 
 /// The file names of runtime sockets.
 const NAMES: &[&str] = &[

@@ -1,4 +1,4 @@
-//! `backups.yaml` as Rust.
+//! `backups.table` as Rust.
 
 use std::collections::BTreeMap;
 
@@ -34,7 +34,7 @@ struct Database {
     replica: String,
 }
 
-/// Returns the source that `src/checks/backup/table.rs` includes.
+/// Returns the source that `rules/backup/table.rs` includes.
 ///
 /// # Errors
 /// If a row is invalid.

@@ -1,4 +1,4 @@
-//! Converts `peers.yaml` to Rust: the opt-in checks of other linters.
+//! Converts `peers.table` to Rust: the opt-in checks of other linters.
 
 use std::collections::BTreeMap;
 
@@ -21,7 +21,7 @@ struct Without {
     ids: Vec<String>,
 }
 
-/// Returns the source that `src/config/profiles.rs` includes: each linter's key, name and opt-in checks.
+/// Returns the source that `rules/peers.rs` includes: each linter's key, name and opt-in checks.
 ///
 /// # Errors
 /// If the file is invalid, or a reason lists no check.

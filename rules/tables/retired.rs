@@ -1,4 +1,4 @@
-//! Converts `retired.yaml` to Rust: one list per topic, sorted by name.
+//! Converts `retired.table` to Rust: one list per topic, sorted by name.
 
 use std::collections::BTreeMap;
 
@@ -18,7 +18,7 @@ struct Row {
     source: String,
 }
 
-/// Returns the source that `src/checks/deprecation/retired.rs` includes.
+/// Returns the source that `rules/deprecation/retired.rs` includes.
 ///
 /// # Errors
 /// If a row is invalid or has no source.

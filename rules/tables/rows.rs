@@ -19,7 +19,7 @@ pub(crate) fn kind(name: &str) -> Result<String, String> {
     }
 }
 
-/// Converts a file of `tables/checks/` to a Rust expression, which the compiler then checks against the type of its constant.
+/// Converts a file of `tables/` to a Rust expression, which the compiler then checks against the type of its constant.
 ///
 /// With `type`, each of the `rows` is a struct of that type, and `defaults` fills the fields that a row omits.
 pub(crate) fn table(text: &str) -> Result<String, serde_yaml::Error> {

@@ -10,9 +10,7 @@ use seaworthy_report::{Format, Show};
 
 use super::RuleSourceArgs;
 use super::choices::choice;
-use crate::config::{
-    Color, FailOn, {self},
-};
+use crate::config::{self, Color, FailOn};
 
 /// The last lines of `check --help`.
 pub(super) const AFTER_CHECK: &str = "Exit codes: 0 = no findings at or above `--fail-on`, 1 = findings, or nothing to check in the given paths, 2 = seaworthy could not run";

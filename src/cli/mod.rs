@@ -15,9 +15,7 @@ use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
 use seaworthy_report::Format;
 use seaworthy_rules::embedded;
 
-use crate::config::{
-    Listing, Page, {self},
-};
+use crate::config::{self, Listing, Page};
 use crate::survey;
 use check::{AFTER_CHECK, CheckArgs, RunFlags};
 use choices::choice;

@@ -3,16 +3,12 @@
 use std::io::Write;
 
 use seaworthy_base::finding::{Finding, Outcome, Problem, Report, Severity};
-use seaworthy_project::source::{
-    Discovery, resolved, {self},
-};
+use seaworthy_project::source::{self, Discovery, resolved};
 use seaworthy_report::{Format, View};
 
 use super::output::write;
 use super::run::{Run, nothing_linted};
-use super::terminal::{
-    Progress, {self},
-};
+use super::terminal::{self, Progress};
 use super::{CLEAN, Error, FOUND, cannot_write, fail, fix, since};
 use crate::config::{Baseline, Configuration, Options, Output};
 

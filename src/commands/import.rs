@@ -2,9 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use seaworthy_project::source::{
-    CONFIGURATION, {self},
-};
+use seaworthy_project::source::{self, CONFIGURATION};
 use seaworthy_rules::embedded;
 
 use super::{CLEAN, Error, fail, print_text, terminal};

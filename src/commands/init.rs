@@ -5,9 +5,7 @@ use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
 use seaworthy_base::finding::{Coverage, FileCoverage, Outcome};
-use seaworthy_project::source::{
-    Discovery, Excludes, shown, {self},
-};
+use seaworthy_project::source::{self, Discovery, Excludes, shown};
 use seaworthy_report::{counted, schema_comment};
 
 use super::{CLEAN, Error, fail, import, terminal};

@@ -22,9 +22,7 @@ mod survey;
 mod terminal;
 mod test;
 
-use std::io::{
-    Write, {self},
-};
+use std::io::{self, Write};
 use std::path::Path;
 
 use seaworthy_project::source::{confine_named, shown};

@@ -1,8 +1,6 @@
 //! `seaworthy rules new`: creates a custom rule.
 
-use std::fs::{
-    OpenOptions, {self},
-};
+use std::fs::{self, OpenOptions};
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 

@@ -2,9 +2,7 @@
 
 use seaworthy_engine::{Rule, RuleDefinition};
 
-use super::rulebook::{
-    CustomRules, {self},
-};
+use super::rulebook::{self, CustomRules};
 use super::{Error, fail};
 use crate::config::{Configuration, Options, Policy};
 use crate::lint::RuleVariant;

@@ -5,9 +5,7 @@ use std::fmt::Write as _;
 use seaworthy_engine::{Activation, Rule};
 use seaworthy_report::{severity_word, visible};
 
-use super::rulebook::{
-    configuration, custom_rules, {self},
-};
+use super::rulebook::{self, configuration, custom_rules};
 use super::{Error, print_text, resolved_rules};
 use crate::config::{Configuration, Listing, Profile, RuleSource, profiles};
 use crate::explain;

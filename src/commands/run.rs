@@ -8,9 +8,7 @@ use std::sync::Arc;
 use seaworthy_api::{NEWEST, OLDEST, UserSchemas};
 use seaworthy_base::finding::{Outcome, Report};
 use seaworthy_base::value::Version;
-use seaworthy_project::source::{
-    Discovery, Excludes, GitSnapshot, SchemaLocation, Since, {self},
-};
+use seaworthy_project::source::{self, Discovery, Excludes, GitSnapshot, SchemaLocation, Since};
 
 use super::resolved_rules::ResolvedRules;
 use super::rulebook::CustomRules;

@@ -1,8 +1,6 @@
 //! `seaworthy server`: the language server, with the engine of `check`.
 
-use std::io::{
-    BufReader, {self},
-};
+use std::io::{self, BufReader};
 
 use seaworthy_base::finding::Report;
 use seaworthy_project::render::RenderCache;
@@ -12,9 +10,7 @@ use super::run::Run;
 use super::{CLEAN, Error, FOUND, fail};
 use crate::config::{ConfigError, Options};
 use crate::lint::ResultCache;
-use crate::server::{
-    CheckProject, ProjectFailure, {self},
-};
+use crate::server::{self, CheckProject, ProjectFailure};
 
 /// Serves an editor on standard input and output. As the protocol requires, the exit code is 1 without a `shutdown` request.
 ///

@@ -3,9 +3,7 @@
 use std::sync::Arc;
 
 use seaworthy_base::finding::{Changes, Report};
-use seaworthy_project::source::{
-    GitSnapshot, Since, {self},
-};
+use seaworthy_project::source::{self, GitSnapshot, Since};
 use seaworthy_report::View;
 
 use super::output::write;

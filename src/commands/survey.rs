@@ -1,8 +1,6 @@
 //! `seaworthy survey`: writes the production-readiness report.
 
-use std::io::{
-    Write, {self},
-};
+use std::io::{self, Write};
 use std::path::Path;
 
 use seaworthy_base::finding::Outcome;
@@ -10,14 +8,10 @@ use seaworthy_project::source::create_file;
 use seaworthy_report::LogSafe;
 
 use super::run::{Run, nothing_linted};
-use super::terminal::{
-    Progress, {self},
-};
+use super::terminal::{self, Progress};
 use super::{CLEAN, Error, FOUND, cannot_write, fail, print};
 use crate::config::Options;
-use crate::survey::{
-    Screen, Survey, SurveyFormat, Verdict, {self},
-};
+use crate::survey::{self, Screen, Survey, SurveyFormat, Verdict};
 
 /// Runs the command and returns the exit code. Only errors fail a survey.
 pub fn survey(options: &Options, format: SurveyFormat, file: Option<&Path>) -> Result<u8, Error> {

@@ -338,14 +338,17 @@ fn depends_on_unknown(
 fn is_left_blank(text: &MappedText<'_>, chart: &ChartInfo, node: Node<'_>) -> bool {
     let has_hole = |field: &Node<'_>| {
         let value = field.text();
-        field.is_null()
-            || value.is_empty()
-            || value.starts_with([':', '.', '-', '/'])
-                && field.as_i64().is_none()
-                && field.id() == node.id()
-            || value.ends_with([':', '-', '.'])
-            || has_empty_segment(text, *field)
-            || ["/:", "-.", ".."].iter().any(|seam| value.contains(seam))
+        let is_empty = field.is_null() || value.is_empty();
+        // `-1` is a number, and only the reported field itself counts.
+        let lacks_start = value.starts_with([':', '.', '-', '/'])
+            && field.as_i64().is_none()
+            && field.id() == node.id();
+        let lacks_end = value.ends_with([':', '-', '.']);
+        let lacks_middle = || {
+            ["/:", "-.", ".."].iter().any(|seam| value.contains(seam))
+                || has_empty_segment(text, *field)
+        };
+        is_empty || lacks_start || lacks_end || lacks_middle()
     };
     let is_from_value = |field: Node<'_>| {
         let start = field.key().unwrap_or(field).span().start as usize;

@@ -12,9 +12,7 @@ use seaworthy_engine::{Rule, RuleViolation, violation_at};
 use super::Linter;
 use super::file_policy::SetPolicies;
 use crate::config::Policy;
-use crate::suppress::{
-    Directive, RuleSelector, {self},
-};
+use crate::suppress::{self, Directive, RuleSelector};
 
 /// The rule that reports them.
 const ID: &str = "suppression-ineffective";

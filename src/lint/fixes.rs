@@ -7,9 +7,7 @@ use std::path::Path;
 use seaworthy_base::finding::{Operation, ValueChange};
 use seaworthy_base::span::{Location, OriginRole};
 use seaworthy_base::value::path::base_name;
-use seaworthy_engine::fix::{
-    FixBudget, descend, {self},
-};
+use seaworthy_engine::fix::{self, FixBudget, descend};
 use seaworthy_model::ObjectSet;
 use seaworthy_project::source::{SourceKind, is_kustomization, resolved};
 use seaworthy_yaml::{Document, Kind, Node, Style, Tree};

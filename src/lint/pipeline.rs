@@ -16,9 +16,7 @@ use super::charts::ChartConstraints;
 use super::comparison::BaseResult;
 use super::file_set::FileSet;
 use super::history::History;
-use super::kinds::{
-    DefinitionScan, {self},
-};
+use super::kinds::{self, DefinitionScan};
 use super::load::{parse, read};
 use super::purpose::Purposes;
 use super::rendered::{KnownFile, RenderedProject};

@@ -3,9 +3,7 @@
 use rustc_hash::FxHashSet;
 use seaworthy_base::finding::{Coverage, FileCoverage, Finding, Report};
 
-use super::directives::{
-    Used, {self},
-};
+use super::directives::{self, Used};
 use super::mask::Secrets;
 use super::object_index::ObjectIndex;
 use super::{Linter, SetResult, finding_builder, merge, unused_ignores};

@@ -3,9 +3,7 @@
 use seaworthy_base::finding::{Finding, ResolvedLocation};
 
 use super::Linter;
-use super::directives::{
-    UNUSED, {self},
-};
+use super::directives::{self, UNUSED};
 use super::finding_builder::bare_finding;
 use crate::config::{AcceptedWord, IgnoreEntry, Policy};
 

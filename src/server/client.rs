@@ -1,8 +1,6 @@
 //! The editor's capabilities, settings and unit of columns.
 
-use seaworthy_base::finding::{
-    Finding, Reason, ResolvedLocation, {self},
-};
+use seaworthy_base::finding::{self, Finding, Reason, ResolvedLocation};
 use seaworthy_report::{Show, View};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};

@@ -7,9 +7,7 @@ use seaworthy_base::finding::{Finding, Hidden, Report, Severity};
 
 use super::area::{Area, Question};
 use super::set_survey::{Answer, NO_CLASS, SetSurvey, Unchecked};
-use super::verdict::{
-    AreaCounts, Assessment, {self},
-};
+use super::verdict::{self, AreaCounts, Assessment};
 
 /// The report on one area.
 #[derive(Debug)]

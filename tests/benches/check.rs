@@ -12,15 +12,11 @@ use std::{env, fs, hint, io};
 
 use clock::cpu;
 use seaworthy::config::Selection;
-use seaworthy::lint::{
-    Input, Linter, {self},
-};
+use seaworthy::lint::{self, Input, Linter};
 use seaworthy_base::span::SourceId;
 use seaworthy_engine::Rule;
 use seaworthy_model::{Object, objects};
-use seaworthy_project::source::{
-    Excludes, SourceKind, {self},
-};
+use seaworthy_project::source::{self, Excludes, SourceKind};
 use seaworthy_report::{Format, View};
 use seaworthy_testing::clock;
 use seaworthy_yaml::{Document, Syntax, Tree};

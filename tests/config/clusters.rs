@@ -2,7 +2,8 @@
 
 use std::path::Path;
 
-use seaworthy_model::{ClusterRole, External, Version};
+use seaworthy_base::value::Version;
+use seaworthy_model::{ClusterRole, External};
 
 use super::configuration;
 

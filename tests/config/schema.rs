@@ -1,6 +1,6 @@
 //! The JSON Schema and the reference are generated from the reader's tables and agree with it.
 //!
-//! `SEAWORTHY_WRITE=1 cargo test --test config` writes both.
+//! `SEAWORTHY_WRITE=1 cargo test --test program config::` writes both.
 
 use std::fs;
 use std::path::Path;
@@ -14,15 +14,14 @@ fn holds(path: &str, generated: &str) {
         fs::write(path, generated).unwrap();
     }
     let committed = fs::read_to_string(path).unwrap_or_default();
-    let way_out =
-        "is not what the tables say: `SEAWORTHY_WRITE=1 cargo test --test config` writes it";
+    let way_out = "is not what the tables say: `SEAWORTHY_WRITE=1 cargo test --test program config::` writes it";
     assert!(committed == generated, "{path} {way_out}");
 }
 
 #[test]
 fn the_schema_is_the_committed_one() {
     let generated = serde_json::to_string_pretty(&schema()).unwrap() + "\n";
-    holds("seaworthy.schema.json", &generated);
+    holds("docs/seaworthy.schema.json", &generated);
 }
 
 #[test]

@@ -1,15 +1,9 @@
-//! Includes only the YAML parser and its invariants, so that no other code is instrumented.
+//! What the fuzz targets of the YAML parser share.
 
-extern crate self as seaworthy;
-
-#[path = "../tests/oracle/invariants.rs"]
+#[path = "../../crates/yaml/tests/oracle/invariants.rs"]
 pub mod invariants;
-#[path = "../src/span/mod.rs"]
-pub mod span;
-#[path = "../src/yaml/mod.rs"]
-pub mod yaml;
 
-use yaml::{Syntax, Tree};
+use seaworthy_yaml::{Syntax, Tree};
 
 /// Parses `bytes`, as YAML and as JSON, and hands each tree on with its text.
 pub fn each_syntax(bytes: &[u8], mut look: impl FnMut(&Tree, &str)) {

@@ -23,7 +23,7 @@ import yaml
 
 TABLES = pathlib.Path(__file__).parent / 'operators'
 
-# The keywords that src/schema/custom/lower.rs reads, except those that contain schemas.
+# The keywords that src/custom/lower.rs reads, except those that contain schemas.
 KEYWORDS = '''type format nullable default enum pattern required minimum maximum exclusiveMinimum exclusiveMaximum multipleOf
     minLength maxLength minItems maxItems minProperties maxProperties x-kubernetes-int-or-string x-kubernetes-embedded-resource
     x-kubernetes-preserve-unknown-fields x-kubernetes-list-type x-kubernetes-list-map-keys'''.split()

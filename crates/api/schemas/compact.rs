@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use super::places;
 
-/// Returns the source that `src/schema/table.rs` includes.
+/// Returns the source that `src/table.rs` includes.
 ///
 /// # Errors
 /// If a line is invalid.

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Returns the Rust source that `src/schema/custom/operators.rs` includes. `tables` maps file names to their contents.
+/// Returns the Rust source that `src/custom/operators.rs` includes. `tables` maps file names to their contents.
 ///
 /// # Errors
 /// If two tables define the same kind.

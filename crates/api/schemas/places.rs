@@ -1,4 +1,4 @@
-//! Generates the hash index of a sorted table, which `src/schema/name_index.rs` reads.
+//! Generates the hash index of a sorted table, which `src/name_index.rs` reads.
 
 use crate::name_index::hash;
 

@@ -1,4 +1,17 @@
-//! The schemas of Kubernetes and of operators, and the API server's decoding and validation.
+//! What the Kubernetes API server says about an object, without a cluster.
+//!
+//! | question | answer |
+//! |---|---|
+//! | Is this object accepted? | [`verdict`] |
+//! | Is this update accepted? | [`update`] |
+//! | Which kinds and fields does a version have? | [`served`], [`kinds`], [`lifecycle`] |
+//! | Does a custom resource fit its schema? | [`CustomKinds`], [`Operator`], [`UserSchemas`] |
+//!
+//! The facts are in `schemas/` and `tables/`, which `build.rs` compiles in.
+//!
+//! It looks at one object at a time, and must not know other objects, rules, findings or the disk. `examples/validate.rs` validates a
+//! Deployment.
+#![forbid(unsafe_code)]
 
 mod correction;
 mod custom;

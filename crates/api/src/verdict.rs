@@ -3,9 +3,7 @@
 use seaworthy_yaml::Node;
 
 use super::plain::ComplexSchemas;
-use super::validation::{
-    Invalid, {self},
-};
+use super::validation::{self, Invalid};
 use super::{Fault, served, walk};
 
 /// The API server's errors for an object.

@@ -8,9 +8,7 @@ use seaworthy_base::value::{near, placeholder};
 use seaworthy_yaml::{Kind, Node, Style};
 
 use super::misplaced::{accepts, belongs_under};
-use super::plain::{
-    ComplexSchemas, holds_schemas, {self},
-};
+use super::plain::{self, ComplexSchemas, holds_schemas};
 use super::{Correction, Definition, Field, NEWEST, Type, scalar, served};
 
 /// A value that the API server rejects, drops or reinterprets.

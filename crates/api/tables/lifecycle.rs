@@ -21,7 +21,7 @@ struct Row {
     source: String,
 }
 
-/// Returns the source that `src/schema/lifecycle.rs` includes.
+/// Returns the source that `src/lifecycle.rs` includes.
 ///
 /// # Errors
 /// If a row is invalid or has no source.

@@ -40,7 +40,7 @@ pub struct OverBudget;
 
 impl Amount {
     /// More than any work needs.
-    pub const UNLIMITED: Self = Self {
+    pub(crate) const UNLIMITED: Self = Self {
         steps: usize::MAX,
         bytes: usize::MAX,
     };

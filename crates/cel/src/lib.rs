@@ -2,6 +2,9 @@
 //!
 //! An expression is parsed, type-checked, and evaluated on the nodes of a manifest within a budget. An unsupported function, a
 //! placeholder or an exhausted budget makes the result unknown. An unknown result never causes a finding.
+//!
+//! Start at [`Expression`]. It must not know CRDs, rules or the disk: callers describe their values as [`Shapes`].
+#![forbid(unsafe_code)]
 
 mod check;
 mod comprehension;

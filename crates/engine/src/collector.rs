@@ -5,9 +5,7 @@ use std::mem;
 use rustc_hash::FxHashMap;
 use seaworthy_base::finding::{Label, Violation};
 use seaworthy_model::ObjectSet;
-use seaworthy_model::access::{
-    Access, {self},
-};
+use seaworthy_model::access::{self, Access};
 
 use super::{Rule, SetPlace as _, Subject, Target};
 

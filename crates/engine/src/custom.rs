@@ -7,9 +7,7 @@ use seaworthy_base::finding::Problem;
 use seaworthy_base::span::Span;
 use seaworthy_yaml::{Node, Tree};
 
-use super::read::{
-    RuleError, RuleErrorPlace, {self},
-};
+use super::read::{self, RuleError, RuleErrorPlace};
 use super::{Check, Rule, RuleDefinition, RuleFile};
 
 /// The group of a rule that is not in a subdirectory.

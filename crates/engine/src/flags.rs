@@ -1,8 +1,6 @@
 //! `flags:` of a rule: requirements for the flags of control-plane and node components.
 
-use seaworthy_base::value::pattern::{
-    Pattern, {self},
-};
+use seaworthy_base::value::pattern::{self, Pattern};
 use seaworthy_model::{Completeness, Component, Setting};
 
 use super::file::{FlagRequirement, FlagValue};

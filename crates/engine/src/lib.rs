@@ -1,4 +1,11 @@
-//! Rules: their file format, the engine that runs them, and the contexts of coded rules.
+//! What a rule is, and how rules run.
+//!
+//! A [`RuleFile`] is the format of a rule, and a [`Rule`] the loaded one. The [`Engine`] runs rules on a set of objects. A coded rule
+//! gets a context, such as [`ContainerContext`], and reports through a [`ViolationBuilder`]. [`fix`] turns the changes that a rule asks
+//! for into edits of the text.
+//!
+//! It must not know any built-in rule, the configuration, the renderers or the disk.
+#![forbid(unsafe_code)]
 
 mod anchor;
 mod assert;

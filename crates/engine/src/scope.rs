@@ -101,20 +101,18 @@ impl RuleScope {
 
     /// Like [`Self::matches`], if the kind is already known to match.
     pub(super) fn matches_target(&self, subject: &Subject<'_, '_>, budget: &Budget) -> bool {
-        self.matches_version(&subject.set.cluster)
-            && self.matches_role(subject)
-            && (self.workloads.is_none()
+        let matches_workload = || {
+            self.workloads.is_none()
                 || subject
                     .workload
-                    .is_some_and(|workload| workload.is_long_running()))
-            && !self
-                .unless
-                .iter()
-                .any(|&fact| predicate::matches(fact, subject))
-            && self
-                .facts
-                .iter()
-                .all(|&fact| predicate::matches(fact, subject))
+                    .is_some_and(|workload| workload.is_long_running())
+        };
+        let is_true = |&fact: &Predicate| predicate::matches(fact, subject);
+        let matches_facts = || !self.unless.iter().any(is_true) && self.facts.iter().all(is_true);
+        self.matches_version(&subject.set.cluster)
+            && self.matches_role(subject)
+            && matches_workload()
+            && matches_facts()
             && self.matches_schemas(subject, budget)
     }
 

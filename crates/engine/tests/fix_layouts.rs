@@ -4,9 +4,7 @@ use proptest::prelude::*;
 use proptest::test_runner::{Config, TestRunner};
 use seaworthy_base::finding::{Applicability, Operation};
 use seaworthy_base::span::SourceId;
-use seaworthy_engine::fix::{
-    FixBudget, FixBuilder, {self},
-};
+use seaworthy_engine::fix::{self, FixBudget, FixBuilder};
 use seaworthy_testing::Random;
 use seaworthy_yaml::{Syntax, Tree};
 use serde_json::{Value, json};

@@ -2,9 +2,7 @@
 //!
 //! Tar readers disagree about crafted archives, so another one would check other files than Helm installs.
 
-use std::io::{
-    Read, {self},
-};
+use std::io::{self, Read};
 
 use flate2::bufread::MultiGzDecoder;
 

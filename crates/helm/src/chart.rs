@@ -39,7 +39,7 @@ pub struct MissingDependency {
 }
 
 impl Chart {
-    /// Loads a directory or `.tgz` as Helm does, with the dependencies that are in [`CHART_CACHE`](super::CHART_CACHE).
+    /// Loads a directory or `.tgz` as Helm does, with the dependencies that are in `.seaworthy/charts`.
     ///
     /// # Errors
     /// If a file cannot be read, the chart is too large, or `Chart.yaml` is missing or invalid.

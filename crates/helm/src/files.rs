@@ -10,9 +10,7 @@ use seaworthy_base::value::path::base_name;
 
 use super::archive::{Archive, ArchiveError};
 use super::glob::FileGlob;
-use super::template::{
-    SyntaxError, Template, {self},
-};
+use super::template::{self, SyntaxError, Template};
 use super::{Error, ErrorKind, FileSpan};
 
 /// Helm's limit for an unpacked chart.

@@ -5,6 +5,9 @@
 //!
 //! Paths are those of [`ProjectFiles`](seaworthy_base::files::ProjectFiles). A file inside an archive has a path such as
 //! `app/charts/db-1.0.0.tgz/templates/service.yaml`.
+//!
+//! It must not know Kubernetes schemas, rules or the disk. `examples/origin.rs` renders a chart and asks where a field came from.
+#![forbid(unsafe_code)]
 
 mod archive;
 mod chart;
@@ -28,7 +31,7 @@ use seaworthy_base::span::{RenderedText, Span};
 
 pub use chart::{Chart, MissingDependency};
 pub use error::{Error, ErrorKind};
-pub use remote::{CHART_CACHE, RemoteChart, shell_quoted};
+pub use remote::{RemoteChart, shell_quoted};
 pub use render::expand;
 pub use set::SetKind;
 pub use template::has_varying_call;
@@ -111,7 +114,9 @@ impl Default for Release {
 /// The result of rendering a chart.
 #[derive(Clone, Debug, Default)]
 pub struct ChartOutput {
-    /// The documents that could be rendered. Each origin chain is: the value, if any, the template that printed it, and the enclosing includes.
+    /// The documents that could be rendered, and a gap for each missing dependency.
+    ///
+    /// Each origin chain is: the value, if any, the template that printed it, and the enclosing includes.
     pub output: RenderedText,
     /// Helm stops at the first of these. Here, the other templates are still rendered.
     pub errors: Vec<Error>,

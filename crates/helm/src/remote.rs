@@ -7,7 +7,7 @@ use seaworthy_yaml::Syntax;
 use super::template::WrittenValue;
 
 /// The directory for downloaded charts, relative to the root of the project.
-pub const CHART_CACHE: &str = ".seaworthy/charts";
+pub(crate) const CHART_CACHE: &str = ".seaworthy/charts";
 
 /// A chart that is not part of the project.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -13,12 +13,10 @@ use seaworthy_yaml::Syntax;
 use super::context::Context;
 use super::error::OVER_LIMIT;
 use super::instance::{Instance, section};
-use super::output::{
-    RenderedFile, {self},
-};
+use super::output::{self, RenderedFile};
 use super::template::{
-    Dialect, Executor, GoMap, GoMapEntry, GoValue, Heap, MapKind, ParsedTemplate, TextSource,
-    TracedText, WrittenValue, {self},
+    self, Dialect, Executor, GoMap, GoMapEntry, GoValue, Heap, MapKind, ParsedTemplate, TextSource,
+    TracedText, WrittenValue,
 };
 use super::{Chart, ChartOutput, Error, ErrorKind, Release};
 
@@ -275,10 +273,7 @@ impl<'a> RenderRun<'_, 'a> {
                     source: SourceId(dependency.file as u32),
                     span: dependency.entry.span_at("name"),
                 },
-                reason: format!(
-                    "dependency `{}` is not downloaded; run `seaworthy charts`",
-                    dependency.remote.name
-                ),
+                reason: format!("dependency `{}` is not downloaded", dependency.remote.name),
             });
             subcharts.is_incomplete.set(true);
             let affected = if dependency.entry.get("import-values").is_some() {

@@ -1,4 +1,9 @@
-//! Validates nodes against JSON Schema (2020-12) without converting them to JSON. This is the only module that uses `jsonschema`.
+//! Validates YAML nodes against a JSON Schema without converting them to JSON, and limits the work that a hostile schema can cause.
+//!
+//! [`Schema`] is for rules and custom kinds, and [`ValuesSchema`] for the `values.schema.json` of a chart.
+//!
+//! This is the only package that uses `jsonschema`, which builds slowly. It must not know Kubernetes, rules or the disk.
+#![forbid(unsafe_code)]
 
 mod cost;
 mod nodes;

@@ -5,9 +5,7 @@ use seaworthy_base::budget::{Budget, OverBudget};
 use seaworthy_base::value::pattern;
 use serde_json::Value;
 
-use super::cost::{
-    Estimator, Spend, {self},
-};
+use super::cost::{self, Estimator, Spend};
 use super::nodes::{JsonView, Nodes};
 
 /// A compiled schema for values.

@@ -13,7 +13,7 @@ use seaworthy_base::span::{
 use super::accumulate::{Accumulation, Layer, absent_submodules};
 use super::charts::ChartGenerators;
 use super::resource::BuildResource;
-use super::{Build, BuildOptions, Error, Note, Result, Value, emit};
+use super::{Build, BuildOptions, Error, Note, NoteKind, Result, Value, emit};
 
 /// Limits time and memory on hostile input. One unit is about one comparison, or one byte that is kept.
 const WORK_LIMIT: usize = 400_000_000;
@@ -176,7 +176,7 @@ impl<'f> Builder<'f> {
     }
 
     /// Records a mistake that does not stop the build, once for each place.
-    pub(super) fn note(&mut self, rule: &'static str, mistake: Error) {
+    pub(super) fn note(&mut self, kind: NoteKind, mistake: Error) {
         let Error {
             location,
             message,
@@ -184,7 +184,7 @@ impl<'f> Builder<'f> {
         } = mistake;
         if let Some(location) = location.filter(|&location| self.noted.insert(location)) {
             self.notes.push(Note {
-                rule,
+                kind,
                 location,
                 message,
                 help,

@@ -5,9 +5,7 @@
 use rustc_hash::FxHashMap;
 use seaworthy_base::span::{Location, OriginId, RenderedText, Span};
 use seaworthy_yaml::Scalar;
-use seaworthy_yaml::write::{
-    QuoteStyle, compare_keys, style_of, timestamp, {self},
-};
+use seaworthy_yaml::write::{self, QuoteStyle, compare_keys, style_of, timestamp};
 
 use super::{MappingEntry, Removal, ScalarKind, Value, ValueContent};
 

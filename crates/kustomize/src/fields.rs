@@ -1,6 +1,6 @@
 //! The fields of a kustomization file and their types. Names match in any case, as in Go's JSON decoder.
 
-use super::{Builder, Result, Value, ValueContent};
+use super::{Builder, NoteKind, Result, Value, ValueContent};
 use FieldShape::{Any, Boolean, Integer, List, Record, Text, TextMap};
 
 /// Whether a kustomization can have this top-level field.
@@ -183,7 +183,7 @@ impl Builder<'_> {
                 old.origin,
                 format!("kustomization field `{field}` is deprecated"),
             );
-            self.note("kustomize-field-deprecated", mistake.help(help));
+            self.note(NoteKind::DeprecatedField, mistake.help(help));
             if !successor.is_empty() {
                 let items = [file.items_of(successor), old.value.items()].concat();
                 file.set(successor, Value::list(items, old.origin));

@@ -6,7 +6,7 @@ use seaworthy_base::value::path::base_name;
 use super::accumulate::{Accumulation, Layer};
 use super::field_spec::{FieldSpec, Visitor};
 use super::select::NamePattern;
-use super::{Builder, Result, Value};
+use super::{Builder, NoteKind, Result, Value};
 
 const TAG_AND_DIGEST: &str = "(:[a-zA-Z0-9_.{}-]*)?(@sha256:[a-zA-Z0-9_.{}-]*)?$";
 
@@ -68,7 +68,7 @@ impl<'f> Builder<'f> {
                 )),
                 None => mistake.suggest(name.text(), names),
             };
-            self.note("kustomize-image-unmatched", mistake);
+            self.note(NoteKind::UnmatchedImage, mistake);
         }
         Ok(())
     }

@@ -4,6 +4,9 @@
 //! they read it as a [`Value`], change it, build it, change the objects, and finish.
 //!
 //! Nothing is downloaded or executed. Remote bases, remote charts and plugins become gaps.
+//!
+//! It must not know Helm, rules or the disk. `examples/blame.rs` builds an overlay and asks which patch wrote a field.
+#![forbid(unsafe_code)]
 
 mod accumulate;
 mod builder;
@@ -95,14 +98,29 @@ pub struct Error {
 /// A mistake that kustomize accepts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
-    /// The ID of the rule that reports it.
-    pub rule: &'static str,
+    /// The kind of mistake.
+    pub kind: NoteKind,
     /// The location to edit.
     pub location: Location,
     /// One lower-case clause.
     pub message: String,
     /// The fix, in the imperative.
     pub help: Option<String>,
+}
+
+/// The kinds of [`Note`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NoteKind {
+    /// A field of the kustomization is deprecated.
+    DeprecatedField,
+    /// An entry of `images` matches no image.
+    UnmatchedImage,
+    /// A patch has a directive that kustomize ignores.
+    IgnoredDirective,
+    /// A list item lacks its merge key, so the merge loses items.
+    MissingMergeKey,
+    /// The target of a patch matches no object.
+    UnmatchedPatch,
 }
 
 /// A field that a patch removed.

@@ -6,7 +6,7 @@
 use std::mem;
 
 use super::merge_schema::MergeSchema;
-use super::{Builder, MappingEntry, Result, ScalarKind, Value, ValueContent};
+use super::{Builder, MappingEntry, NoteKind, Result, ScalarKind, Value, ValueContent};
 
 const DIRECTIVE: &str = "$patch";
 
@@ -38,7 +38,7 @@ impl Builder<'_> {
                 "`$patch: replace` at the top makes kustomize ignore the patch",
             );
             self.note(
-                "kustomize-directive-ignored",
+                NoteKind::IgnoredDirective,
                 mistake.help("move it into the field to replace, such as `spec`"),
             );
             return Ok(Some(object));
@@ -207,7 +207,7 @@ impl<'s> Merger<'_, '_, 's> {
         };
         let message = format!("kustomize does not support `{name}` and copies it into the object");
         let mistake = self.builder.error(entry.origin, message).help(help);
-        self.builder.note("kustomize-directive-ignored", mistake);
+        self.builder.note(NoteKind::IgnoredDirective, mistake);
     }
 
     fn merge_list(
@@ -358,7 +358,7 @@ impl<'s> Merger<'_, '_, 's> {
                     format!("list item has no `{missing}`, so kustomize {effect}"),
                 );
                 self.builder.note(
-                    "kustomize-merge-key-missing",
+                    NoteKind::MissingMergeKey,
                     mistake.help(format!("set `{missing}` in both the patch and the base")),
                 );
             }

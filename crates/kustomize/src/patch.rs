@@ -7,7 +7,7 @@ use seaworthy_base::span::OriginRole;
 use super::accumulate::{Accumulation, Layer};
 use super::parse::YamlVersion;
 use super::resource::{BuildResource, ResourceId, name_of};
-use super::{Builder, Error, Result, Value};
+use super::{Builder, Error, NoteKind, Result, Value};
 
 /// After this many notes, unmatched patches get no suggestion: each one compares all names.
 const MAX_EXPLAINED: usize = 50;
@@ -171,7 +171,7 @@ impl Builder<'_> {
             if mistake.help.is_some()
                 || !wanted.name.is_empty() && !wanted.name.contains(['*', '+'])
             {
-                self.note("kustomize-patch-unmatched", mistake);
+                self.note(NoteKind::UnmatchedPatch, mistake);
             }
         }
         Ok(selected)

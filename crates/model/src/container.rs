@@ -4,7 +4,6 @@ use std::borrow::Cow;
 use std::fmt;
 
 use seaworthy_yaml::Node;
-
 use serde::{Deserialize, Serialize};
 
 /// One container of a pod.

@@ -1,4 +1,10 @@
-//! The Kubernetes meaning of YAML: objects, workloads, containers, and the references between them.
+//! What YAML means to Kubernetes: objects, workloads, containers, and the references between them.
+//!
+//! An [`ObjectSet`] holds the [`Object`]s that are applied together. Rules ask it for [`Workload`]s and [`Container`]s, for the
+//! [`graph`] between objects, and for what a [`change`] does. Facts about products are in `tables/`.
+//!
+//! It must not know rules, the configuration, the renderers or the disk.
+#![forbid(unsafe_code)]
 
 pub mod access;
 pub mod change;
@@ -39,12 +45,9 @@ pub use pointer::{pointer_to, push_field, select_all};
 pub use provisioners::{VolumeTrait, encryption_parameter, provisioner_has, source_of};
 pub use release::{ChartRelease, addresses_of_release, image_of_values};
 pub use roles::{
-    CustomRole, WorkloadRole, chart_name, chart_of, name_charts, operated_groups, role_of_image,
-    role_of_kind,
+    CustomRole, WorkloadRole, chart_name, chart_of, name_charts, role_of_image, role_of_kind,
 };
 pub use selector::Selector;
 pub use set::ObjectSet;
 pub use template::{is_for_substitution, is_template};
 pub use workload::{PodSpec, Workload};
-
-pub use seaworthy_base::value::Version;

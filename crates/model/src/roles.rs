@@ -219,7 +219,7 @@ pub fn role_of_image(image: &str) -> Option<WorkloadRole> {
 }
 
 /// Returns the API groups that the operator in an image reconciles (`tables/operators.yaml`).
-pub fn operated_groups(image: &str) -> impl Iterator<Item = &'static str> {
+pub(crate) fn operated_groups(image: &str) -> impl Iterator<Item = &'static str> {
     let path = ImageReference::parse(image).map(|image| image.path);
     let rows = table::OPERATORS.iter();
     let own = rows.filter(move |(pattern, _)| path.is_some_and(|path| is_end(pattern, path)));

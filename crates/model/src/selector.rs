@@ -74,7 +74,7 @@ impl<'t> Selector<'t> {
 
     /// Returns the required key and value if exactly one label has another value and everything else matches.
     #[must_use]
-    pub fn only_failing<'l>(
+    pub(crate) fn only_failing<'l>(
         &self,
         label: impl Fn(&str) -> Option<Cow<'l, str>>,
     ) -> Option<(&str, &str)> {

@@ -11,9 +11,7 @@ use seaworthy_base::span::SourceId;
 use seaworthy_yaml::{Document, Node};
 
 use super::change::Comparison;
-use super::component::{
-    Component, ComponentViews, {self},
-};
+use super::component::{self, Component, ComponentViews};
 use super::graph::{Graph, GraphIndex};
 use super::{Cluster, Object, PodSpec, Workload};
 

@@ -13,7 +13,7 @@ struct Chart {
     defines: Vec<String>,
 }
 
-/// Returns the source that `src/manifest/release.rs` includes.
+/// Returns the source that `src/release.rs` includes.
 ///
 /// # Errors
 /// If an entry is invalid.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::rows::list;
 
-/// Returns the source of the operator table in `src/manifest/roles.rs`.
+/// Returns the source of the operator table in `src/roles.rs`.
 ///
 /// # Errors
 /// If an entry is invalid.

@@ -23,7 +23,7 @@ struct Claims {
     size: String,
 }
 
-/// Returns the source that `src/manifest/provisioners.rs` includes.
+/// Returns the source that `src/provisioners.rs` includes.
 ///
 /// # Errors
 /// If a row is invalid.

@@ -13,7 +13,7 @@ struct Signs {
     kinds: Vec<String>,
 }
 
-/// Returns the source that `src/manifest/roles.rs` includes. Images are keyed by their last segment; patterns with `*` are
+/// Returns the source that `src/roles.rs` includes. Images are keyed by their last segment; patterns with `*` are
 /// separate.
 ///
 /// # Errors

@@ -6,9 +6,7 @@ use std::fmt;
 
 use seaworthy_base::finding::Report;
 
-use super::topic::{
-    TopicGroup, {self},
-};
+use super::topic::{self, TopicGroup};
 use super::{View, counted, shown, title};
 
 /// A list of at most this many entries fits on a screen. It stays whole, and in the order of the files.

@@ -1,6 +1,9 @@
 //! The output formats, one per file. Each turns a [`Report`] into text.
 //!
 //! [`View::writes`] says which findings are written, for all formats.
+//!
+//! The public modules escape and wrap text for `seaworthy survey`. It must not know YAML, Kubernetes or rules: it sees only findings.
+#![forbid(unsafe_code)]
 
 mod changes;
 mod checkstyle;

@@ -3,9 +3,7 @@
 //! The GitHub runner obeys `::` at the start of a line and `##[` anywhere (`src/Runner.Common/ActionCommand.cs` in
 //! actions/runner). The Azure Pipelines agent obeys `##vso[`.
 
-use std::io::{
-    Write, {self},
-};
+use std::io::{self, Write};
 
 use super::Format;
 

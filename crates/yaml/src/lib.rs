@@ -34,6 +34,9 @@
 //! Navigate with [`Node::get`], [`Node::at`] (a JSON pointer), [`Node::items`] and [`Node::entries`]; aliases and merges
 //! are followed, nulls are absent. [`Node::entries_written`] also returns nulls, duplicates and merge keys.
 //! [`Document::leniences`] lists syntax that a strict YAML 1.2 parser rejects.
+//!
+//! It must not know Kubernetes kinds, files or findings. `examples/locate.rs` is a program that uses it.
+#![forbid(unsafe_code)]
 
 mod arena;
 mod binary;

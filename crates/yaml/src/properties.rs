@@ -4,9 +4,7 @@ use super::arena::{NONE, NULLS, ODD_KEY, Slot, SlotKind, Style, TagDirective};
 use super::bytes::{blank, name_end};
 use super::node::{Kind, Node};
 use super::parser::{ParseResult, Parser, PendingProperties};
-use super::resolve::{
-    REPOSITORY, Tag, {self},
-};
+use super::resolve::{self, REPOSITORY, Tag};
 use super::{binary, directive, hint};
 use crate::Span;
 

@@ -4,9 +4,7 @@ use std::borrow::Cow;
 
 use super::arena::{JSON, LAZY, ODD_KEY, PROPERTIES, SlotKind, Style};
 use super::node::{Kind, Node};
-use super::resolve::{
-    Plain, Tag, {self},
-};
+use super::resolve::{self, Plain, Tag};
 use super::{binary, decode};
 
 /// A scalar as Kubernetes reads it: parsed by go-yaml v2 and converted to JSON by `sigs.k8s.io/yaml`.

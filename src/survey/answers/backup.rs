@@ -6,7 +6,7 @@ use seaworthy_base::value::placeholder;
 use seaworthy_engine::Anchor;
 use seaworthy_model::{Object, select_all};
 use seaworthy_rules::platform::{
-    BackupState, backs_up_etcd, endpoints, is_destination, makes_backups, {self},
+    self, BackupState, backs_up_etcd, endpoints, is_destination, makes_backups,
 };
 use seaworthy_yaml::Kind;
 

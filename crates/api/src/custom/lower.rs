@@ -1,9 +1,7 @@
 //! Lowers a structural schema to a table whose rows refer to each other by index, so validation does not read YAML.
 
 use rustc_hash::FxHashSet;
-use seaworthy_base::value::pattern::{
-    Pattern, {self},
-};
+use seaworthy_base::value::pattern::{self, Pattern};
 use seaworthy_yaml::{Kind, Node, Scalar, Syntax, Tree};
 
 use super::format::StringFormat;

@@ -4,9 +4,7 @@ use rustc_hash::FxHashSet;
 use seaworthy_base::value::Grammar;
 use seaworthy_yaml::Node;
 
-use super::container::{
-    ContainerList, Pod, {self},
-};
+use super::container::{self, ContainerList, Pod};
 use super::read::{is_filled, known, list, map, text};
 use super::validator::Validator;
 use super::{meta, resources, scheduling, security, volume};

@@ -8,9 +8,7 @@ use seaworthy_yaml::Node;
 
 use super::constraint::amount;
 use super::read::{has, is_filled, known, list, map, text};
-use super::resources::{
-    NameRule, {self},
-};
+use super::resources::{self, NameRule};
 use super::validator::Validator;
 
 /// `ValidateLimitRange`.

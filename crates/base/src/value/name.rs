@@ -299,9 +299,7 @@ fn identifier(text: &str) -> Option<&'static str> {
 
 #[cfg(test)]
 mod tests {
-    use super::Grammar::{
-        *, {self},
-    };
+    use super::Grammar::{self, *};
 
     /// Cases from apimachinery's `validation_test.go`.
     #[test]

@@ -5,9 +5,7 @@ use std::sync::{LazyLock, Mutex, OnceLock, PoisonError};
 
 pub use regex::Regex;
 use regex::RegexBuilder;
-use regex_syntax::ast::{
-    Ast, ClassSet, ClassSetItem, RepetitionKind, RepetitionRange, {self},
-};
+use regex_syntax::ast::{self, Ast, ClassSet, ClassSetItem, RepetitionKind, RepetitionRange};
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::budget::{Amount, Budget, OverBudget};

@@ -5,9 +5,7 @@ use std::sync::Arc;
 
 use seaworthy_base::value::ip;
 
-use crate::url::{
-    ParsedUrl, {self},
-};
+use crate::url::{self, ParsedUrl};
 use crate::value::{CelValue, EvalError, EvalResult, error};
 
 /// Evaluates a call, or returns `None` for other functions.

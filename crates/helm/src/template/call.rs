@@ -7,9 +7,7 @@ use super::functions::{Call, Dialect, Function, method};
 use super::scope::{Executed, RunningTemplate};
 use super::syntax::{Operand, OperandBase, Pipeline};
 use super::value::{GoData, GoValue, ListKind, MapKind};
-use super::variation::{
-    Variation, {self},
-};
+use super::variation::{self, Variation};
 use crate::ErrorKind;
 
 /// The steps of calling a function, without those of its arguments and its work.

@@ -6,9 +6,7 @@ use rustc_hash::FxHashSet;
 use seaworthy_base::span::Span;
 
 use super::functions::Function;
-use super::lex::{
-    SPACES, Token, TokenKind, {self},
-};
+use super::lex::{self, SPACES, Token, TokenKind};
 use super::syntax::{
     Branch, Operand, OperandBase, Pipeline, Template, TemplateDefinition, TemplateNode,
 };

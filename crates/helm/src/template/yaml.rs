@@ -1,8 +1,6 @@
 //! `toYaml` and `toYamlPretty`: the output of go-yaml v2 and v3, character for character, because charts hash it.
 
-use seaworthy_yaml::write::{
-    QuoteStyle, compare_keys, is_break, style_of, {self},
-};
+use seaworthy_yaml::write::{self, QuoteStyle, compare_keys, is_break, style_of};
 
 use super::heap::Heap;
 use super::text::{TextBuilder, TracedText};

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use rustc_hash::{FxHashMap, FxHashSet};
 use seaworthy_api::FaultKind;
 use seaworthy_api::update::{
-    CLAIM_SIZE, Difference, Refusal, RefusalReason, Stored, claim_size, {self},
+    self, CLAIM_SIZE, Difference, Refusal, RefusalReason, Stored, claim_size,
 };
 
 use super::{Object, ObjectSet};

@@ -314,12 +314,13 @@ const NODE_OPTIONS: &[&str] = &[
 #[must_use]
 pub fn is_node_configuration(root: Node<'_>) -> bool {
     let has = |key: &str| root.get(key).is_some();
-    root.get("kind").is_none()
-        && (root.at("/machine/type").is_some()
-            || root.at("/cluster/apiServer").is_some()
-            || (has("services") && has("nodes"))
-            || NODE_OPTIONS.iter().any(|option| has(option))
-            || K3S.iter().any(|(pointer, ..)| root.at(pointer).is_some()))
+    let is_talos = || root.at("/machine/type").is_some() || root.at("/cluster/apiServer").is_some();
+    let is_rke1 = || has("services") && has("nodes");
+    let is_k3s_or_rke2 = || {
+        NODE_OPTIONS.iter().any(|option| has(option))
+            || K3S.iter().any(|(pointer, ..)| root.at(pointer).is_some())
+    };
+    !has("kind") && (is_talos() || is_rke1() || is_k3s_or_rke2())
 }
 
 fn add<'t>(

@@ -5,9 +5,7 @@ use seaworthy_base::value::near;
 use seaworthy_yaml::Node;
 
 use super::index::HashIndex;
-use super::pods::{
-    label, stem, {self},
-};
+use super::pods::{self, label, stem};
 use super::{Graph, may_share_namespace, products};
 use crate::{Object, Selector, Workload};
 

@@ -68,7 +68,11 @@ impl<'s, 't> Graph<'s, 't> {
 
     /// The claim that a volume names, if the set holds it.
     #[must_use]
-    pub fn claim_of(self, workload: Workload<'s, 't>, volume: Node<'t>) -> Option<Claim<'t>> {
+    pub(crate) fn claim_of(
+        self,
+        workload: Workload<'s, 't>,
+        volume: Node<'t>,
+    ) -> Option<Claim<'t>> {
         let from = volume.get("persistentVolumeClaim")?.get("claimName")?;
         let namespace = workload.object.namespace.as_deref();
         let (object, claim) = self

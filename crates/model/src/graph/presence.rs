@@ -262,7 +262,7 @@ impl<'s, 't> Graph<'s, 't> {
 
     /// Returns whether a document of the set is unreadable.
     #[must_use]
-    pub fn has_unknown_objects(self) -> bool {
+    pub(crate) fn has_unknown_objects(self) -> bool {
         self.set.has_gap || self.lookup().has_unknown_objects
     }
 
@@ -312,7 +312,7 @@ impl<'s, 't> Graph<'s, 't> {
     }
 
     /// Returns the objects that are known to create an object of this kind and name.
-    pub fn makers_of<'w>(
+    pub(crate) fn makers_of<'w>(
         self,
         kind: &'static str,
         namespace: Option<&'w str>,

@@ -55,7 +55,12 @@ impl<'t, T: Copy> AddressBook<'t, T> {
 
     /// Resolves a host as a pod would: a name without dots is a Service in the same namespace.
     #[must_use]
-    pub fn at_from(&self, namespace: Option<&str>, host: &str, port: Option<u16>) -> Option<T> {
+    pub(crate) fn at_from(
+        &self,
+        namespace: Option<&str>,
+        host: &str,
+        port: Option<u16>,
+    ) -> Option<T> {
         match namespace {
             _ if canonical_host(host) == LOCALHOST => None,
             Some(namespace) if !host.contains('.') => self.at(&format!("{host}.{namespace}"), port),

@@ -2,8 +2,11 @@
 
 use std::sync::Arc;
 
+use seaworthy_base::budget::Budget;
 use seaworthy_base::span::{Location, OriginId, Span, narrow};
-use seaworthy_helm::{Chart, ErrorKind, FileSpan, Release, RemoteChart, SetKind, ValuesLayer};
+use seaworthy_helm::{
+    Chart, ChartOutput, ErrorKind, FileSpan, Release, RemoteChart, SetKind, ValuesLayer,
+};
 use seaworthy_kustomize::{Builder, Value, ValueContent, to_json};
 
 use super::job::{Job, JobResult, Stop};
@@ -222,14 +225,14 @@ impl Job<'_> {
         release.chart_version = install
             .build_metadata
             .map(|metadata| format!("{version}+{metadata}"));
-        let seaworthy_helm::ChartOutput {
+        let ChartOutput {
             mut output,
             errors,
             incomplete,
             random,
             undecided,
             ..
-        } = chart.render_within(release, self.budget);
+        } = render_chart(&chart, release, self.budget);
         self.budget.spend(0)?;
         for file in output.files.iter().filter(|file| file.contains(".tgz/")) {
             self.rendering.archived.insert(
@@ -343,4 +346,13 @@ impl Job<'_> {
         let (path, span) = self.builder.place(origin);
         FileSpan { path, span }
     }
+}
+
+/// Renders a chart, and says how to get the dependencies that it lacks.
+pub(super) fn render_chart(chart: &Chart, release: &Release, budget: &Budget) -> ChartOutput {
+    let mut rendered = chart.render_within(release, budget);
+    for gap in &mut rendered.output.gaps {
+        gap.reason += "; run `seaworthy charts`";
+    }
+    rendered
 }

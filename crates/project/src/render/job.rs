@@ -7,7 +7,7 @@ use seaworthy_base::budget::{Budget, OverBudget};
 use seaworthy_base::files::ProjectFiles;
 use seaworthy_base::span::{Location, OriginId, Span};
 use seaworthy_base::value::placeholder;
-use seaworthy_kustomize::{Builder, Value};
+use seaworthy_kustomize::{Builder, NoteKind, Value};
 use seaworthy_model::{is_cluster_scoped, is_named_cluster_scoped};
 
 use super::repositories::{Checkout, Repositories, used_paths};
@@ -244,9 +244,9 @@ impl<'a> Job<'a> {
             .iter()
             .any(|gap| gap.reason.ends_with(seaworthy_kustomize::NOT_IN_GIT));
         let notes = build.notes.into_iter();
-        rendering.warnings.extend(
-            notes.map(|note| RenderProblem::new(note.rule, note.location, note.message, note.help)),
-        );
+        rendering.warnings.extend(notes.map(|note| {
+            RenderProblem::new(rule_for(note.kind), note.location, note.message, note.help)
+        }));
         rendering
     }
 
@@ -438,5 +438,16 @@ impl RenderProblem {
             help,
             related: Vec::new(),
         }
+    }
+}
+
+/// The ID of the rule that reports a note of kustomize.
+const fn rule_for(kind: NoteKind) -> &'static str {
+    match kind {
+        NoteKind::DeprecatedField => "kustomize-field-deprecated",
+        NoteKind::UnmatchedImage => "kustomize-image-unmatched",
+        NoteKind::IgnoredDirective => "kustomize-directive-ignored",
+        NoteKind::MissingMergeKey => "kustomize-merge-key-missing",
+        NoteKind::UnmatchedPatch => "kustomize-patch-unmatched",
     }
 }

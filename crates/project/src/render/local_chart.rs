@@ -9,9 +9,7 @@ use seaworthy_base::files::ProjectFiles;
 use seaworthy_base::span::{Gap, Location, RenderedText, Span};
 use seaworthy_helm::{Chart, ErrorKind, FileSpan, Release, ValuesLayer};
 
-use super::chart_findings::{
-    ChartInfo, {self},
-};
+use super::chart_findings::{self, ChartInfo};
 use super::shares::{Identity, Reserve, StartBudget};
 use super::walk::GitOpsWalk;
 use super::{Candidate, Renderer, Rendering, Repositories, Resource, Root, StartKind, paths};
@@ -140,17 +138,18 @@ impl Renderer<'_> {
         let supplies_values = |name: String| {
             name.starts_with("helmfile") || name.ends_with(".tf") || name.starts_with("values-")
         };
-        let expects_values = is_deployed
-            || is_gitops
-            || !tests.is_empty()
-            || self
-                .files
-                .read(&paths::below(directory, "values.yaml"))
-                .is_ok_and(|bytes| bytes.trim_ascii().is_empty())
-            || names(directory).any(is_layer)
-            || paths::ancestors(directory)
-                .flat_map(names)
-                .any(supplies_values);
+        let has_empty_defaults = || {
+            let values = self.files.read(&paths::below(directory, "values.yaml"));
+            values.is_ok_and(|bytes| bytes.trim_ascii().is_empty())
+        };
+        let has_other_values = || {
+            !tests.is_empty()
+                || names(directory).any(is_layer)
+                || paths::ancestors(directory)
+                    .flat_map(names)
+                    .any(supplies_values)
+        };
+        let expects_values = is_deployed || is_gitops || has_empty_defaults() || has_other_values();
         let share = account.share / (1 + tests.len());
         let mut all = vec![render(
             ChartVariant {
@@ -255,7 +254,7 @@ impl Renderer<'_> {
             random,
             undecided,
             ..
-        } = chart.render_within(&release, budget);
+        } = super::chart::render_chart(&chart, &release, budget);
         // Only files that play a part are kept. Others, such as those in `crds/`, are checked as they are written.
         let templates = paths::below(variant.directory, "templates") + "/";
         let own: Vec<_> = output

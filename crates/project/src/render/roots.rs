@@ -9,9 +9,7 @@ use seaworthy_helm::Chart;
 use seaworthy_yaml::{Node, Tree};
 
 use super::local_chart::charts_among;
-use super::shares::{
-    Identity, Reserve, StartBudget, {self},
-};
+use super::shares::{self, Identity, Reserve, StartBudget};
 use super::walk::GitOpsWalk;
 use super::{Renderer, Rendering, RenderingNode, Repositories, Resource, paths};
 

@@ -7,9 +7,7 @@ use std::sync::Arc;
 use rayon::prelude::*;
 use seaworthy_base::budget::Amount;
 
-use super::shares::{
-    Identity, StartBudget, {self},
-};
+use super::shares::{self, Identity, StartBudget};
 use super::{Renderer, Rendering, Repositories, Resource, Resources, paths};
 
 /// Limits for one starting point. An object can deploy copies of itself under ever new names.

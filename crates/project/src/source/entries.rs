@@ -9,9 +9,7 @@ use seaworthy_base::files::ReadError;
 use walkdir::WalkDir;
 
 use super::files::Storage;
-use super::git_snapshot::{
-    GitSnapshot, ResolvedPath, {self},
-};
+use super::git_snapshot::{self, GitSnapshot, ResolvedPath};
 use super::{Buffers, resolved};
 
 /// An entry of a directory.

@@ -71,7 +71,7 @@ impl PathPattern {
 
     /// `*` also matches `/`, so `**/` needs a directory.
     #[must_use]
-    pub fn across_directories(pattern: &str) -> Self {
+    pub(crate) fn across_directories(pattern: &str) -> Self {
         Self::compile(&pattern.replace("**", "*"), false)
     }
 

@@ -10,9 +10,7 @@ use seaworthy_base::files::{ProjectFiles, ReadError};
 use super::boundary::{is_inside, project_root};
 use super::entries::{DirectoryEntries, EntryKind};
 use super::files::Storage;
-use super::gitignore::{
-    GIT, IgnoredFiles, {self},
-};
+use super::gitignore::{self, GIT, IgnoredFiles};
 use super::{Excludes, resolved, shown};
 
 /// The directory of downloaded charts. It is not part of any commit.
@@ -296,13 +294,12 @@ impl Project {
             path.ends_with(".tgz")
                 && !gitignore::TrackedFiles::default().contains(&self.root.join(path))
         };
+        let is_download = Path::new(path).starts_with(DOWNLOADS);
+        let leads_to_downloads =
+            Path::new(DOWNLOADS).starts_with(path) || Path::new(path).ends_with("charts");
         matches!(self.files, Storage::GitSnapshot(_))
             && self.root.join(path).exists()
-            && (Path::new(path).starts_with(DOWNLOADS)
-                || Path::new(DOWNLOADS).starts_with(path)
-                || Path::new(path).ends_with("charts")
-                || is_archive()
-                || self.is_ignored(path))
+            && (is_download || leads_to_downloads || is_archive() || self.is_ignored(path))
     }
 
     fn list_in(&self, files: &Storage, path: &str) -> Option<BTreeSet<(String, bool)>> {

@@ -1,12 +1,8 @@
 //! Reads files and streams, with a size limit and without blocking on special files.
 
 use std::fmt;
-use std::fs::{
-    File, FileType, Metadata, {self},
-};
-use std::io::{
-    Read, {self},
-};
+use std::fs::{self, File, FileType, Metadata};
+use std::io::{self, Read};
 use std::path::Path;
 
 use seaworthy_base::files::{ReadError, ReadErrorKind, decode};

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use seaworthy_yaml::{Document, Kind, Node, Scalar, Style, Syntax, Tree};
 
 /// Spans are nested, in bounds and on character boundaries, and equivalent accessors agree.
-pub(crate) fn whole(tree: &Tree, text: &str) {
+pub fn whole(tree: &Tree, text: &str) {
     for span in tree.comments() {
         assert!(
             text[span.range()].starts_with('#'),
@@ -64,7 +64,7 @@ fn whole_node(node: Node<'_>, text: &str) {
 const BREAKS: [char; 5] = ['\n', '\r', '\u{85}', '\u{2028}', '\u{2029}'];
 
 /// The bytes of a scalar alone, read again, are that scalar.
-pub(crate) fn scalars_again(tree: &Tree) {
+pub fn scalars_again(tree: &Tree) {
     let mut again = Tree::default();
     for document in tree.documents() {
         each_node(document, &mut |node, in_flow| {
@@ -126,7 +126,7 @@ fn same_scalar(one: &Scalar<'_>, other: &Scalar<'_>) -> bool {
 }
 
 /// A walk that follows aliases and merges ends within the budget for them.
-pub(crate) fn bounded(tree: &Tree, text: &str) {
+pub fn bounded(tree: &Tree, text: &str) {
     // go-yaml lets aliases supply nearly all of 400,000 values, but only a tenth of 4,000,000.
     const MOST: usize = 5_000_000;
     for document in tree.documents() {
@@ -150,7 +150,7 @@ pub(crate) fn bounded(tree: &Tree, text: &str) {
 }
 
 /// The duplicate keys match those from a pairwise comparison.
-pub(crate) fn duplicates(tree: &Tree, text: &str) {
+pub fn duplicates(tree: &Tree, text: &str) {
     for document in tree.documents() {
         let mut expected = Vec::new();
         each_node(document, &mut |node, _| {

@@ -6,9 +6,7 @@ use data_encoding::{BASE32, BASE64, Encoding, HEXLOWER};
 use seaworthy_yaml::Syntax;
 use sha2::Digest;
 
-use super::json::{
-    JsonStyle, {self},
-};
+use super::json::{self, JsonStyle};
 use super::text::{from_bytes, to_bytes};
 use super::{
     Call, CallResult, Dialect, Function, GoData, GoMapEntry, GoValue, ListKind, MapKind,

@@ -3,9 +3,7 @@
 use std::rc::Rc;
 
 use seaworthy_base::budget::BYTES_PER_STEP;
-use seaworthy_base::value::pattern::{
-    Regex, Size, {self},
-};
+use seaworthy_base::value::pattern::{self, Regex, Size};
 use seaworthy_base::value::{Constraint, SemVer};
 
 use super::methods::version_object;

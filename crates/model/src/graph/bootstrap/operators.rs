@@ -3,7 +3,7 @@
 use rustc_hash::FxHashMap;
 
 use super::{Bootstrap, Need};
-use crate::operated_groups;
+use crate::roles::operated_groups;
 
 /// Upper limit for operators per API group.
 const MAX_COUNT: usize = 4;

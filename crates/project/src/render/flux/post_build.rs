@@ -5,9 +5,7 @@ use std::collections::BTreeMap;
 use seaworthy_base::value::{near, placeholder};
 use seaworthy_kustomize::Value;
 
-use super::envsubst::{
-    Variable, {self},
-};
+use super::envsubst::{self, Variable};
 use crate::render::job::{Job, JobResult, Stop};
 use crate::render::values;
 

@@ -83,11 +83,11 @@ impl GitSnapshot {
             .skipped
             .iter()
             .filter(|skipped| skipped.outcome == Outcome::NotChecked);
-        now.sources.iter().any(|source| is_new(&source.medium))
-            || now
-                .referenced
-                .iter()
-                .any(|path| self.find(path).is_err() && self.tracks(path) && path.is_file())
+        let is_added =
+            |path: &PathBuf| self.find(path).is_err() && self.tracks(path) && path.is_file();
+        let has_new_file = now.sources.iter().any(|source| is_new(&source.medium))
+            || now.referenced.iter().any(is_added);
+        has_new_file
             || gaps.any(|gap| self.has_changed(Path::new(&*gap.path)))
             || self.entries.iter().any(has_changed)
             || !self.newly_linked().is_empty()
