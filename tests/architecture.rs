@@ -1,52 +1,49 @@
-//! `src/` is layered: a module uses only lower layers and its own children.
+//! What `ARCHITECTURE.md` promises, as far as Cargo does not enforce it.
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The layers, lowest first. The table in `src/lib.rs` describes them.
+use regex::Regex;
+use walkdir::WalkDir;
+
+/// The layers of `src/`, lowest first. The table in `src/lib.rs` describes them.
 const LAYERS: &[&[&str]] = &[
-    &["span", "budget"],
-    &["yaml", "value", "finding"],
-    &["source", "json_schema", "cel"],
-    &["schema", "helm", "fix"],
-    &["manifest", "kustomize"],
-    &["rule", "report", "render"],
-    &["checks", "explain", "config", "suppress", "import"],
+    &["config", "explain", "fixer", "import", "suppress"],
     &["lint", "survey", "server"],
     &["cli", "commands"],
 ];
 
-/// The only module tree that can use each package. Packages that any module can use are not listed.
+/// The only module tree that can use each external package. Those that any module can use are not listed.
 const PACKAGES: &[(&str, &str)] = &[
-    ("anstream", "commands/terminal.rs"),
-    ("anstyle", "report/paint.rs"),
-    ("bumpalo", "helm/template/heap.rs"),
-    ("cel", "cel/syntax.rs"),
-    ("clap", "cli.rs"),
-    ("clap_complete", "cli.rs"),
-    ("clap_mangen", "cli.rs"),
-    ("flate2", "helm/archive.rs"),
-    ("gix", "source/git.rs"),
-    ("globset", "source/globs.rs"),
-    ("ignore", "source/gitignore.rs"),
-    ("indicatif", "commands/terminal.rs"),
-    ("ipnet", "value/ip.rs"),
-    ("jsonschema", "json_schema.rs"),
-    ("lsp_server", "server/mod.rs"),
-    ("miette", "report/draw.rs"),
-    ("percent_encoding", "value/path.rs"),
-    ("regex", "value/pattern.rs"),
-    ("regex_syntax", "value/pattern.rs"),
-    ("serde_yaml", "rule/read.rs"),
-    ("sha1", "helm/template/functions/encoding.rs"),
-    ("similar", "fix/diff.rs"),
-    ("strsim", "value/near.rs"),
-    ("supports_hyperlinks", "commands/terminal.rs"),
-    ("tempfile", "commands/fix.rs"),
-    ("terminal_size", "commands/terminal.rs"),
-    ("toml", "helm/template/functions.rs"),
-    ("walkdir", "source/entries.rs"),
+    ("anstream", "src/commands/terminal.rs"),
+    ("anstyle", "crates/report/src/paint.rs"),
+    ("bumpalo", "crates/helm/src/template/heap.rs"),
+    ("cel", "crates/cel/src/syntax.rs"),
+    ("clap", "src/cli/"),
+    ("clap_complete", "src/cli/"),
+    ("clap_mangen", "src/cli/"),
+    ("flate2", "crates/helm/src/archive.rs"),
+    ("gix", "crates/project/src/source/git.rs"),
+    ("globset", "crates/project/src/source/globs.rs"),
+    ("ignore", "crates/project/src/source/gitignore/"),
+    ("indicatif", "src/commands/terminal.rs"),
+    ("ipnet", "crates/base/src/value/ip.rs"),
+    ("jsonschema", "crates/json-schema/"),
+    ("lsp_server", "src/server/mod.rs"),
+    ("miette", "crates/report/src/draw.rs"),
+    ("percent_encoding", "crates/base/src/value/path.rs"),
+    ("regex", "crates/base/src/value/pattern.rs"),
+    ("regex_syntax", "crates/base/src/value/pattern.rs"),
+    ("serde_yaml", "crates/engine/src/read.rs"),
+    ("sha1", "crates/helm/src/template/functions/encoding.rs"),
+    ("similar", "crates/engine/src/fix/diff.rs"),
+    ("strsim", "crates/base/src/value/near.rs"),
+    ("supports_hyperlinks", "src/commands/terminal.rs"),
+    ("tempfile", "src/commands/fix.rs"),
+    ("terminal_size", "src/commands/terminal.rs"),
+    ("toml", "crates/helm/src/template/functions/"),
+    ("walkdir", "crates/project/src/source/entries.rs"),
 ];
 
 #[test]
@@ -68,32 +65,17 @@ fn modules_use_only_lower_layers() {
 }
 
 #[test]
-fn a_package_is_named_in_one_module() {
+fn an_external_package_is_named_in_one_module() {
     let mut wrong = Vec::new();
-    for (_, file, text) in modules() {
-        let place = file
-            .strip_prefix("src")
-            .unwrap()
-            .to_string_lossy()
-            .replace('\\', "/");
-        let is_away = |home: &str| {
-            let children = format!("{}/", home.trim_end_matches(".rs"));
-            home != place && !place.starts_with(&children)
-        };
-        for (package, home) in PACKAGES.iter().filter(|(_, home)| is_away(home)) {
-            let code = text
-                .lines()
-                .filter(|line| !line.trim_start().starts_with("//"));
+    for (file, code) in sources() {
+        for (package, home) in PACKAGES.iter().filter(|(_, home)| !file.starts_with(home)) {
+            let is_in_path = |c: char| c.is_alphanumeric() || c == '_' || c == ':';
             let path = format!("{package}::");
-            let names = |line: &str| {
-                line.match_indices(&path).any(|(at, _)| {
-                    !line[..at].ends_with(|c: char| c.is_alphanumeric() || c == '_' || c == ':')
-                })
-            };
-            if code.into_iter().any(names) {
-                wrong.push(format!(
-                    "{place} names `{package}`, which belongs to {home}"
-                ));
+            if code
+                .match_indices(&path)
+                .any(|(at, _)| !code[..at].ends_with(is_in_path))
+            {
+                wrong.push(format!("{file} names `{package}`, which belongs to {home}"));
             }
         }
     }
@@ -101,93 +83,102 @@ fn a_package_is_named_in_one_module() {
 }
 
 #[test]
-fn every_package_has_its_module() {
-    let manifest = fs::read_to_string("Cargo.toml").unwrap();
-    let table = manifest
-        .split("[dependencies]")
-        .nth(1)
-        .unwrap()
-        .split("\n[")
-        .next()
-        .unwrap();
-    let shared_by_all = [
-        "aho-corasick",
-        "data-encoding",
-        "jiff",
-        "memchr",
-        "rayon",
-        "rustc-hash",
-        "serde",
-        "serde_json",
-        "sha2",
-        "thiserror",
-    ];
-    let names = table
-        .lines()
-        .filter_map(|line| line.split_once(" ="))
-        .map(|(name, _)| name.trim());
-    let homeless: Vec<_> = names
-        .filter(|name| !shared_by_all.contains(name))
-        .filter(|name| {
-            PACKAGES
-                .iter()
-                .all(|(package, _)| *package != name.replace('-', "_"))
-        })
-        .collect();
-    assert!(homeless.is_empty(), "{homeless:#?}");
+fn only_one_package_below_the_program_touches_the_disk() {
+    let disk =
+        Regex::new(r"\bfs::|\bFile::|\.(read_dir|exists|is_dir|is_file|canonicalize)\(\)").unwrap();
+    let mut files = sources();
+    files.retain(|(file, code)| {
+        !file.starts_with("src/") && !file.starts_with("crates/project/") && disk.is_match(code)
+    });
+    let files: Vec<_> = files.iter().map(|(file, _)| file).collect();
+    assert!(files.is_empty(), "{files:#?}");
+}
+
+#[test]
+fn no_two_types_share_a_name() {
+    let definition = Regex::new(r"(?m)^(?:pub\S* )?(?:struct|enum|trait|type) (\w+)").unwrap();
+    let mut files: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for (file, code) in sources() {
+        for name in definition.captures_iter(&code) {
+            files
+                .entry(name[1].to_owned())
+                .or_default()
+                .push(file.clone());
+        }
+    }
+    // By the convention of Rust, each package can have its own `Error`.
+    files.retain(|name, files| files.len() > 1 && name != "Error");
+    assert!(files.is_empty(), "{files:#?}");
 }
 
 #[test]
 fn files_are_short() {
-    let long: BTreeMap<_, _> = modules()
-        .into_iter()
-        .map(|(_, file, text)| {
-            (
-                file,
-                text.split("#[cfg(test)]")
-                    .next()
-                    .unwrap_or_default()
-                    .lines()
-                    .count(),
-            )
-        })
-        .filter(|(_, lines)| *lines > 500)
-        .collect();
+    let mut long = Vec::new();
+    for (file, _) in sources() {
+        let lines = without_tests(&fs::read_to_string(&file).unwrap())
+            .lines()
+            .count();
+        long.extend((lines > 500).then_some((file, lines)));
+    }
     assert!(long.is_empty(), "over 500 lines: {long:#?}");
+}
+
+#[test]
+fn the_pages_for_contributors_name_files_that_exist() {
+    let path =
+        Regex::new(r"`((?:src|crates|rules|tests|docs|packaging|fixtures)/[\w./-]*)`").unwrap();
+    for page in [
+        "ARCHITECTURE.md",
+        "CONTRIBUTING.md",
+        "docs/new-kubernetes-release.md",
+    ] {
+        let text = fs::read_to_string(page).unwrap();
+        for path in path.captures_iter(&text) {
+            assert!(Path::new(&path[1]).exists(), "{page} names {}", &path[1]);
+        }
+    }
+}
+
+/// The path and the code of every file that becomes a part of the program, without comments and tests.
+fn sources() -> Vec<(String, String)> {
+    let is_program = Regex::new(r"^(src|rules|crates/[\w-]+/src)/.*\.rs$").unwrap();
+    let is_tool = Regex::new(r"^rules/(build\.rs|tables/)|/oracle\.rs$").unwrap();
+    let files = ["src", "rules", "crates"]
+        .into_iter()
+        .flat_map(WalkDir::new);
+    let files = files.map(|file| file.unwrap().path().to_string_lossy().replace('\\', "/"));
+    let sources: Vec<_> = files
+        .filter(|file| is_program.is_match(file) && !is_tool.is_match(file))
+        .map(|file| {
+            let text = fs::read_to_string(&file).unwrap();
+            let code = without_tests(&text).split_inclusive('\n');
+            let code = code.filter(|line| !line.trim_start().starts_with("//"));
+            (file, code.collect())
+        })
+        .collect();
+    assert!(sources.len() > 500, "the sources were not found");
+    sources
+}
+
+fn without_tests(text: &str) -> &str {
+    text.split("#[cfg(test)]\nmod tests").next().unwrap_or(text)
 }
 
 fn layer(module: &str) -> Option<usize> {
     LAYERS.iter().position(|layer| layer.contains(&module))
 }
 
-/// Top module, file and text of every file of the library.
+/// The top module, the path and the code of every file in `src/`.
 fn modules() -> Vec<(String, PathBuf, String)> {
-    let mut modules = Vec::new();
-    for file in rust_files(Path::new("src")) {
-        let below_src = file.strip_prefix("src").unwrap();
-        let module = below_src.components().next().unwrap().as_os_str();
-        let module = Path::new(module)
-            .file_stem()
-            .unwrap()
-            .to_string_lossy()
-            .into_owned();
-        if module != "lib" && module != "main" {
-            let text = fs::read_to_string(&file).unwrap();
-            modules.push((module, file, text));
-        }
-    }
-    assert!(modules.len() > 20, "the modules were not found");
-    modules
-}
-
-fn rust_files(path: &Path) -> Vec<PathBuf> {
-    if path.is_file() {
-        return vec![path.to_owned()];
-    }
-    let entries = fs::read_dir(path).unwrap();
-    entries
-        .flat_map(|entry| rust_files(&entry.unwrap().path()))
-        .collect()
+    let modules = sources().into_iter().filter_map(|(file, code)| {
+        let module = file
+            .strip_prefix("src/")?
+            .split(['/', '.'])
+            .next()?
+            .to_owned();
+        (module != "lib" && module != "main").then(|| (module, PathBuf::from(&file), code))
+    });
+    modules.collect()
 }
 
 /// Every `x` of a `crate::x` or a `crate::{x, …}` in code.
@@ -235,9 +226,9 @@ fn first_names(rest: &str) -> Vec<String> {
 /// A language server creates and drops the engine many times in one process.
 #[test]
 fn nothing_leaks_or_exits() {
-    for (_, file, text) in modules() {
+    for (file, text) in sources() {
         for call in [".leak()", "::leak(", "mem::forget", "process::exit"] {
-            assert!(!text.contains(call), "{} has {call}", file.display());
+            assert!(!text.contains(call), "{file} has {call}");
         }
     }
 }
@@ -246,7 +237,7 @@ fn nothing_leaks_or_exits() {
 #[test]
 fn sibling_modules_have_no_cycles() {
     let files = modules();
-    for parent in ["cel", "commands", "config", "lint"] {
+    for parent in ["commands", "config", "lint"] {
         let mut uses: BTreeMap<String, Vec<String>> = BTreeMap::new();
         for (_, file, text) in files.iter().filter(|(module, ..)| module == parent) {
             let Some(child) = file.iter().nth(2) else {

@@ -13,7 +13,8 @@ use assert_cmd::Command;
 use seaworthy_testing::shell;
 
 fn pages() -> Vec<PathBuf> {
-    let mut pages = vec![PathBuf::from("README.md"), PathBuf::from("CONTRIBUTING.md")];
+    let mut pages =
+        Vec::from(["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md"].map(PathBuf::from));
     pages.extend(
         fs::read_dir("docs")
             .unwrap()

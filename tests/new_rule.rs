@@ -1,13 +1,13 @@
 //! Adding a rule is adding its file: a copy of the project gets one, and the program built from it knows it.
 
 use std::collections::BTreeMap;
-use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
 use seaworthy_testing::shell;
 use seaworthy_testing::shell::typed;
+use walkdir::WalkDir;
 
 const RULE: &str = r#"
 summary: A container starts late
@@ -54,7 +54,7 @@ fn a_rule_is_one_file() {
 
     let copy = Path::new(env!("CARGO_TARGET_TMPDIR")).join("new-rule");
     copy_project(&copy);
-    let built = build(&copy, ours);
+    let built = build(&copy);
 
     let ran = typed(&built)
         .inside(disk.path())
@@ -90,97 +90,56 @@ fn explain(program: &Path) -> shell::Ran {
     typed(program).args(["explain", "LATE-1"]).run()
 }
 
-/// Copies the published package with one extra rule, under another name. Unchanged files are kept to avoid rebuilds.
+/// Copies the workspace with one extra rule. Unchanged files are kept, to avoid rebuilds.
 fn copy_project(copy: &Path) {
-    let renamed = |file| {
-        let text = fs::read_to_string(file).unwrap();
-        text.replace(
-            "\nname = \"seaworthy\"\n",
-            "\nname = \"seaworthy-with-a-rule\"\n",
-        )
-    };
-    let manifest = renamed("Cargo.toml")
-        .replace("[[test]]\n", "[[package.metadata.test]]\n")
-        .replace("[[bench]]\n", "[[package.metadata.bench]]\n");
-    let mut files = BTreeMap::from([
-        (
-            PathBuf::from("Cargo.toml"),
-            manifest + "\n[lib]\nname = \"seaworthy\"\n",
-        ),
-        (PathBuf::from("Cargo.lock"), renamed("Cargo.lock")),
-        (
-            PathBuf::from("rules/punctuality/container-late.yaml"),
-            RULE.to_owned(),
-        ),
-    ]);
-    for path in packaged().into_iter().filter(|path| path.exists()) {
-        let text = || fs::read_to_string(&path).unwrap();
-        files.entry(path.clone()).or_insert_with(text);
-    }
-    if copy.exists() {
-        let stale = |file: &PathBuf| !files.contains_key(file.strip_prefix(copy).unwrap());
-        for file in files_in(copy).iter().filter(|file| stale(file)) {
-            fs::remove_file(file).unwrap();
-        }
-    }
-    for (path, text) in files {
-        let path = copy.join(path);
-        if fs::read_to_string(&path).ok().as_ref() != Some(&text) {
-            fs::create_dir_all(path.parent().unwrap()).unwrap();
-            fs::write(path, text).unwrap();
-        }
-    }
-}
-
-/// The files of the package, by cargo's own account of them.
-fn packaged() -> Vec<PathBuf> {
-    let mut cargo = Command::new(env!("CARGO"));
-    let output = cargo
-        .args(["package", "--list", "--allow-dirty", "--offline"])
-        .output()
-        .unwrap();
-    assert!(
-        output.status.success(),
-        "{}",
-        String::from_utf8_lossy(&output.stderr)
+    let parts = [
+        "Cargo.toml",
+        "Cargo.lock",
+        "src",
+        "rules",
+        "crates",
+        "tests",
+    ];
+    let files = parts.into_iter().flat_map(|part| {
+        WalkDir::new(part)
+            .into_iter()
+            .filter_entry(|entry| entry.path() != Path::new("tests/fuzz"))
+    });
+    let files = files
+        .map(|file| file.unwrap().into_path())
+        .filter(|path| path.is_file());
+    let mut files: BTreeMap<_, _> = files
+        .map(|path| (copy.join(&path), fs::read(path).unwrap()))
+        .collect();
+    files.insert(
+        copy.join("rules/punctuality/container-late.yaml"),
+        RULE.into(),
     );
-    String::from_utf8_lossy(&output.stdout)
-        .lines()
-        .map(PathBuf::from)
-        .collect()
-}
-
-fn files_in(folder: &Path) -> Vec<PathBuf> {
-    let mut files = Vec::new();
-    for entry in fs::read_dir(folder).unwrap() {
-        let path = entry.unwrap().path();
-        if path.is_dir() {
-            files.extend(files_in(&path));
-        } else {
-            files.push(path);
+    for old in WalkDir::new(copy).into_iter().flatten() {
+        if old.path().is_file() && !files.contains_key(old.path()) {
+            fs::remove_file(old.path()).unwrap();
         }
     }
-    files
+    for (path, bytes) in files {
+        if fs::read(&path).ok().as_ref() != Some(&bytes) {
+            fs::create_dir_all(path.parent().unwrap()).unwrap();
+            fs::write(path, bytes).unwrap();
+        }
+    }
 }
 
-/// Builds the copy beside our own program, whose dependencies are built already.
-fn build(copy: &Path, ours: &Path) -> PathBuf {
-    let folder = ours.parent().unwrap();
-    // Each profile's directory has the profile's name, with this exception.
-    let profile = match folder.file_name().and_then(OsStr::to_str).unwrap() {
-        "debug" => "dev",
-        profile => profile,
-    };
+/// Builds the copy in a directory of its own, because its packages have the same names as ours.
+fn build(copy: &Path) -> PathBuf {
+    let target = copy.with_extension("target");
     let mut cargo = Command::new(env!("CARGO"));
     cargo
-        .args(["build", "--offline", "--locked", "--quiet"])
-        .args(["--profile", profile, "--target-dir"])
-        .arg(folder.parent().unwrap());
+        .args(["build", "--offline", "--locked", "--quiet", "--target-dir"])
+        .arg(&target);
     let output = cargo.current_dir(copy).output().unwrap();
     assert!(
         output.status.success(),
         "{}",
         String::from_utf8_lossy(&output.stderr)
     );
-    folder.join(format!("seaworthy-with-a-rule{}", env::consts::EXE_SUFFIX))
+    target.join(format!("debug/seaworthy{}", env::consts::EXE_SUFFIX))
 }

@@ -21,8 +21,8 @@ use seaworthy_model::graph::End;
 use seaworthy_model::{Container, Object, ObjectSet, PodSpec, Workload};
 use seaworthy_yaml::{Document, Node};
 
-use super::diagnostic::Sink;
 use super::place::{Frame, Place, ResolvedPlace, SetPlace};
+use super::violation_builder::Sink;
 use super::{Params, Subject, ViolationBuilder};
 
 /// The context of a rule that checks a whole set at once.

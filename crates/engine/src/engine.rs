@@ -10,10 +10,10 @@ use seaworthy_yaml::KeySet;
 
 use super::assert::{Assertion, Assertions};
 use super::collector::{RuleViolation, ViolationCollector, ViolationFilter};
-use super::diagnostic::Sink;
 use super::plan::{Plan, PlanRun};
 use super::scope::RuleScope;
 use super::shares::{Shares, VIOLATION_STEPS};
+use super::violation_builder::Sink;
 use super::{Check, CompiledRule, Logic, Rule, SetContext, Subject, Target, for_each_subject};
 
 /// API version and kind.

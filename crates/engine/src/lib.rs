@@ -14,7 +14,6 @@ mod condition;
 mod context;
 mod custom;
 mod declared_fix;
-mod diagnostic;
 mod engine;
 pub mod example;
 mod fields;
@@ -33,6 +32,7 @@ mod read;
 mod scope;
 mod shares;
 mod subject;
+mod violation_builder;
 
 use std::sync::{Arc, OnceLock};
 
@@ -42,7 +42,6 @@ pub use context::{
     Check, ContainerContext, DocumentContext, ObjectContext, SetContext, WorkloadContext,
 };
 pub use custom::CustomRule;
-pub use diagnostic::{OptionalText, ViolationBuilder};
 pub use engine::Engine;
 pub use fields::DecidingFields;
 pub use file::{
@@ -55,6 +54,7 @@ pub use place::{
 };
 pub use read::{RuleError, RuleErrorPlace, read as read_rule_file};
 pub use subject::{Subject, for_each_subject};
+pub use violation_builder::{OptionalText, ViolationBuilder};
 
 use assert::{Assertions, BeyondPlan};
 use kinds::Kinds;

@@ -5,6 +5,7 @@
 )]
 
 mod archives;
+mod functions;
 mod hostile;
 mod oracle;
 mod origins;

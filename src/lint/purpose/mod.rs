@@ -1,4 +1,4 @@
-//! Gives each file one purpose, with the evidence. [`Purposes::of_file`] lists the kinds of evidence in their order.
+//! Gives each file one purpose, with the evidence. [`Purposes::file_purpose`] lists the kinds of evidence in their order.
 
 mod proof;
 

@@ -1,4 +1,4 @@
-//! Go's `text/template` with the functions of Sprig and Helm. Every value and every piece of text keeps its [`Source`].
+//! Go's `text/template` with the functions of Sprig and Helm. Every value and every piece of text keeps its [`TextSource`].
 //!
 //! Error messages use Go's wording, because that is what users search for.
 

@@ -15,10 +15,10 @@ pub(crate) struct ExecError {
     /// The value that caused it, if there is one.
     pub value: TextSource,
     /// The failing expression, then the calls that led to it.
-    pub trace: Vec<ExecResult>,
+    pub trace: Vec<TraceStep>,
 }
 
-pub(crate) struct ExecResult {
+pub(crate) struct TraceStep {
     pub source: TextSource,
     /// `file:line:column` as Go counts. Empty for the action `template`, which Go leaves out.
     pub position: String,
@@ -85,7 +85,7 @@ impl<'a> RunningTemplate<'_, 'a> {
         failure
     }
 
-    fn step(&self, span: Span) -> ExecResult {
+    fn step(&self, span: Span) -> TraceStep {
         let expression = self.slice(span);
         // Go places a chain of fields at its second element.
         let second = expression
@@ -96,7 +96,7 @@ impl<'a> RunningTemplate<'_, 'a> {
             before.matches('\n').count() + 1,
             before.rsplit('\n').next().map_or(0, str::len),
         );
-        ExecResult {
+        TraceStep {
             source: self.source(span),
             position: format!("{}:{line}:{column}", self.unit.name),
             context: format!("executing {:?} at <{expression}>", self.name),
