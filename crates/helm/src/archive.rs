@@ -83,6 +83,7 @@ impl<'b> Archive<'b> {
                 b'x' => extensions.read_pax(&data)?,
                 b'L' => extensions.long_name = until_nul(&data).to_vec(),
                 b'K' => {}
+                // Helm skips global headers and directories. Go's `archive/tar` also takes the mode 040000 for a directory.
                 _ if kind == b'g'
                     || is_directory
                     || header.number(100, 8)? & !0o7777 == 0o40000 =>
@@ -105,6 +106,7 @@ impl<'b> Archive<'b> {
         block[148..156].fill(b' ');
         let unsigned: isize = block.iter().map(|&byte| isize::from(byte)).sum();
         let signed: isize = block.iter().map(|&byte| isize::from(byte as i8)).sum();
+        // Go's `archive/tar` accepts both sums, because old versions of Sun's tar added signed bytes.
         if checksum != unsigned && checksum != signed {
             return Err(invalid_header());
         }
@@ -126,6 +128,7 @@ const SPARSE: ArchiveError = ArchiveError::Unsupported("has a sparse file");
 impl Header {
     fn name(&self) -> Result<Vec<u8>, ArchiveError> {
         let prefix_end = match &self.0[257..265] {
+            // Go's `archive/tar` recognizes the STAR format by this trailer. Its prefix is shorter.
             [b'u', b's', b't', b'a', b'r', 0, ..] if self.0.ends_with(b"tar\0") => 476,
             [b'u', b's', b't', b'a', b'r', 0, ..] => 500,
             // GNU tar has two times here. If they are invalid, Go guesses that they are a prefix.
@@ -189,6 +192,7 @@ fn path_in_chart(name: &str) -> Result<String, ArchiveError> {
     let separator = if name.contains('\\') { '\\' } else { '/' };
     let inside = name.split_once(separator).map_or("", |(_, inside)| inside);
     let path = clean_path(&inside.replace('\\', "/"));
+    // Helm rejects every path that starts with two dots, even a name such as `..data`.
     if path == "." || path.starts_with("..") || path.starts_with('/') {
         let problem = "it has a file outside its directory";
         return Err(ArchiveError::Invalid(problem.to_owned()));

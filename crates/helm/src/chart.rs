@@ -226,6 +226,7 @@ pub(super) struct ChartDependency {
 impl ChartDependency {
     pub(super) fn accepts(&self, package: &Package) -> bool {
         self.remote.name == package.name
+            // In Helm's `IsCompatibleRange`, an empty or invalid constraint matches no version.
             && Constraint::parse(&self.entry.text_at("version"))
                 .zip(SemVer::parse(&package.version))
                 .is_some_and(|(wanted, version)| wanted.matches(&version))
@@ -238,6 +239,7 @@ impl Package {
     }
 
     pub(super) fn lacks(&self, dependency: &ChartDependency) -> bool {
+        // Helm's `CheckDependencies` compares only names, and ignores the version and the alias.
         self.children
             .iter()
             .all(|child| child.name != dependency.remote.name)
@@ -271,6 +273,7 @@ impl Loader<'_> {
         };
         let mut subcharts: BTreeMap<String, Contents> = BTreeMap::new();
         for (name, bytes) in contents {
+            // Helm's loader puts a `.prov` file under `charts/` into `.Files`, not into a subchart.
             if let Some(inside) = name
                 .strip_prefix("charts/")
                 .filter(|inside| !inside.ends_with(".prov"))
@@ -304,6 +307,7 @@ impl Loader<'_> {
         if let Some(file) = package.schema_file {
             ValuesSchema::charge_parsing(&self.files[file].text, self.reader.budget)?;
         }
+        // Helm skips names that start with `_` or `.`. Any other entry must be a chart, so `charts/README.md` is an error.
         for (name, contents) in subcharts
             .into_iter()
             .filter(|(name, _)| !name.starts_with(['_', '.']))
@@ -379,6 +383,7 @@ impl Loader<'_> {
         let lock = lock
             .and_then(|lock| self.yaml(lock).ok())
             .unwrap_or_default();
+        // Helm reads `requirements.yaml` after `Chart.yaml`, even for `apiVersion: v2`, so its dependencies take precedence.
         let requirements = files
             .get("requirements.yaml")
             .map(|&file| self.yaml(file).map(|written| (file, written)))

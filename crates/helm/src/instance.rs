@@ -40,6 +40,7 @@ impl<'a> Instance<'a> {
         // Aliases multiply at each level.
         context.spend(1000 + 20 * (package.templates.len() + package.other_files.len()))?;
         let declared = &package.dependencies;
+        // If the version of a subchart does not match, Helm still renders it, under its own name and without the alias.
         let others = package
             .children
             .iter()
@@ -82,12 +83,14 @@ impl<'a> Instance<'a> {
                     .find_map(|values| values.get("tags")?.as_map()?.get(&name))?
                     .as_bool()
             };
+            // Helm's `processDependencyTags` enables a dependency if any tag is true, so `max` prefers `true`.
             let by_tags = dependency
                 .entry
                 .items_at("tags")
                 .iter()
                 .filter_map(|name| tag(name.text()))
                 .max();
+            // Helm trims only the whole list: in `a, b`, the second path starts with a space and matches nothing.
             let by_condition = dependency
                 .entry
                 .text_at("condition")
@@ -162,6 +165,7 @@ impl<'a> Instance<'a> {
                 remove_nulls(default.value);
             }
             match own {
+                // Helm 4 drops a default that is `null`. Helm 3 keeps the key.
                 None if is_v4 && !keeps_nulls && default.value.is_nil() => {}
                 None => values.insert(default),
                 Some(own) if own.is_nil() && !keeps_nulls => values.remove(default.key),
@@ -215,6 +219,7 @@ fn copy_globals<'a>(context: &Context<'a>, child: &GoMap<'a>, parent: &GoMap<'a>
             entry.value.as_map(),
             globals.get(entry.key).map(|own| own.as_map()),
         ) {
+            // Helm's `coalesceGlobals` warns and keeps the subchart's value if only one side is a mapping.
             (Some(_), Some(None)) | (None, Some(Some(_))) => {}
             (None, _) => globals.insert(entry),
             (Some(table), own) => {

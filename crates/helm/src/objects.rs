@@ -129,6 +129,7 @@ impl<'a> Context<'a> {
             .unwrap_or(KUBE_VERSION)
             .trim();
         let full = given.strip_prefix('v').unwrap_or(given);
+        // Helm ignores a suffix such as `-gke.1` when it checks `kubeVersion`. Only Helm 4 keeps it in `.Version`.
         let numbers = full
             .split(|letter: char| !letter.is_ascii_digit() && letter != '.')
             .next()
@@ -269,6 +270,7 @@ impl<'a> Context<'a> {
             ("Annotations", annotations.into()),
             ("IsRoot", GoData::Bool(is_root).into()),
         ];
+        // Helm's loader assumes `v1` if `apiVersion` is missing.
         fields.extend(
             metadata
                 .text_at("apiVersion")
@@ -293,6 +295,7 @@ impl<'a> Context<'a> {
         file: usize,
         special: impl IntoIterator<Item = (&'a str, GoValue<'a>)>,
     ) -> GoValue<'a> {
+        // Helm's `sanitizeString` replaces each white space character in the metadata with a space.
         let strings = shape.fields.iter().map(|&(name, key)| {
             let source = written.get(key).map(|field| TextSource {
                 span: field.span,

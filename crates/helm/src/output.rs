@@ -117,6 +117,7 @@ pub(super) fn write(
         }
     }
     let mut out = TextBuilder::default();
+    // Helm trims the text of all manifests and adds one line break, even if the text is empty. The hooks follow it.
     let last_manifest = documents.iter().rfind(|document| document.hooks.is_empty());
     if last_manifest.is_none() && release.show_only.is_empty() {
         out.push_str("\n");
@@ -186,6 +187,7 @@ fn sorted_documents<'f>(
     });
     let order: Vec<_> = INSTALL_ORDER.split(' ').collect();
     let order = &order[..order.len() - if context.is_v3() { 2 } else { 0 }];
+    // Helm prints hooks last and sorts them by kind, not by weight. Unknown kinds follow the known ones, by name.
     documents.sort_by_cached_key(|document| {
         (
             !document.hooks.is_empty(),
@@ -247,6 +249,7 @@ fn read_head(tree: &mut Tree, text: &str) -> Result<(String, Vec<String>), Docum
     else {
         return Ok(Default::default());
     };
+    // Helm decodes each document into `SimpleHead`, so only these fields must have the right type.
     let annotations = root.at("/metadata/annotations");
     let mappings = [Some(root), root.get("metadata"), annotations]
         .into_iter()

@@ -172,6 +172,7 @@ impl<'a> RenderRun<'_, 'a> {
         self.parse(&mut engine)?;
         let mut files = Vec::new();
         for template in std::mem::take(&mut self.templates) {
+            // Helm executes `NOTES.txt` and then drops its output, so a `fail` in it still stops the rendering.
             if !is_partial(template.name) && self.rendering.errors.len() < MAX_ERRORS {
                 files.extend(
                     self.execute(&mut engine, &template)?
@@ -189,6 +190,7 @@ impl<'a> RenderRun<'_, 'a> {
             }
         }
         context.spend(0)?;
+        // Helm executes the templates in the order in which it parses them, but `SortManifests` sorts them by path.
         files.sort_by_key(|file| file.name);
         output::write(
             context,
@@ -225,6 +227,7 @@ impl<'a> RenderRun<'_, 'a> {
         );
         let base_path = heap.string(&format!("{path}/templates"));
         let is_library = package.is_library();
+        // Helm does not even parse the other templates of a library chart.
         for (name, &file) in package
             .templates
             .iter()

@@ -95,6 +95,7 @@ impl<'a> SetParser<'_, 'a> {
                 {
                     return Err(format!("key map {key:?} has no value"));
                 }
+                // Helm's `strvals` ignores an empty key, as in `=x`.
                 if !key.is_empty() && !is_cut_off {
                     map.insert(GoMapEntry {
                         key,
@@ -190,6 +191,7 @@ impl<'a> SetParser<'_, 'a> {
             ("true", _) => GoData::Bool(true),
             ("false", _) => GoData::Bool(false),
             ("null", _) => GoData::Nil,
+            // Helm's `typedVal` leaves floats and numbers with a leading zero as strings.
             (_, Ok(number)) if text == "0" || !text.starts_with('0') => GoData::Int64(number),
             _ => return self.heap.str(text, self.source),
         };

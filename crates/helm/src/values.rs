@@ -91,6 +91,7 @@ pub(super) fn merge_layers<'a>(
             )
             .map_err(|message| fail(*span, message))?,
             LayerContent::Documents(documents) => {
+                // Helm 3 reads only the first document of a values file. Helm 4 merges all of them.
                 let count = if context.release.helm_version == HelmVersion::V3 {
                     1
                 } else {
@@ -133,6 +134,7 @@ pub(super) fn underlay<'a>(target: &GoMap<'a>, defaults: &GoMap<'a>, keeps_nulls
     for default in defaults.snapshot() {
         match target.get(default.key) {
             None => target.insert(default),
+            // Helm keeps a nested `null` if the default is also `null`.
             Some(own) if own.is_nil() && !keeps_nulls && !default.value.is_nil() => {
                 target.remove(default.key)
             }

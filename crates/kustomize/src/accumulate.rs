@@ -60,6 +60,7 @@ impl Builder<'_> {
         self.check_unique(&set.resources, None)?;
         self.load_configurations(layer, &mut set.configuration)?;
         self.run_generators(layer, set)?;
+        // Kustomize runs components after the generators and before the transformers, on the objects collected so far.
         for entry in layer.file.items_of("components") {
             match self.resolve_base(layer, entry)? {
                 Some(directory) => self.include(layer, entry, &directory, true, set)?,
@@ -137,6 +138,7 @@ impl Builder<'_> {
         set: &mut Accumulation,
     ) -> Result {
         let written = entry.text();
+        // Kustomize reports a cycle for any base that contains a directory of the chain, even if it does not include it.
         if parent
             .ancestors()
             .any(|layer| is_within(layer.directory, directory))
@@ -186,6 +188,7 @@ impl Builder<'_> {
             .map(|path| self.load_config(layer.directory, path))
             .transpose()?;
         match (schema, openapi.non_empty("version")) {
+            // Kustomize has one global schema per build, and ignores every `openapi` field after the first.
             _ if self.openapi.is_some() => {}
             (Some(_), Some(version)) => {
                 return self.fail(version, "`openapi` has both `path` and `version`");

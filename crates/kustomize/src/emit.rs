@@ -93,6 +93,7 @@ fn resolve(value: &Value) -> Scalar<'_> {
     if value.is_string() {
         return Scalar::Str(text.into());
     }
+    // Kustomize writes its output through JSON, which turns `2001-01-01` into the string `2001-01-01T00:00:00Z`.
     timestamp(text).map_or_else(|| Scalar::from_plain(text), |time| Scalar::Str(time.into()))
 }
 
@@ -154,6 +155,7 @@ impl Writer<'_> {
                     };
                     self.string(&text, style, Some(indent));
                 }
+                // Kustomize writes its output through JSON, from which `1.0` comes back as an integer.
                 Scalar::Float(number) => match number.to_string() {
                     whole if whole.parse::<u64>().is_ok() => self.push(&whole),
                     _ => self.push(&write::float(number)),

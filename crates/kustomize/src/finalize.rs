@@ -22,6 +22,7 @@ impl Builder<'_> {
                 "annotations",
                 "config.kubernetes.io/local-config",
             ]);
+            // Kustomize drops an object with `local-config` for every value except `false`.
             !resource.value.is_empty() && local.is_none_or(|local| local.text() == "false")
         });
         self.check_unique(&resources, None)?;
@@ -94,6 +95,7 @@ impl Builder<'_> {
             let [group, version, namespace] = [id.group, id.version, id.namespace]
                 .map(|part| if part.is_empty() { "~" } else { part });
             let rank = ranks.get(id.kind).copied().unwrap_or_default();
+            // Kustomize's legacy order puts the core Namespace before kinds of that name in other groups.
             let is_custom_namespace = rank.0 != 0 && id.kind == "Namespace" && !id.group.is_empty();
             (
                 rank,

@@ -84,6 +84,7 @@ impl Builder<'_> {
             });
         }
         for (key, entries) in [("data", data), ("binaryData", binary)] {
+            // Kustomize gives an empty Secret `data: {}`, but an empty ConfigMap no `data`. The hash depends on this.
             if !entries.is_empty() || kind == "Secret" && key == "data" {
                 resource.value.set(
                     key,
@@ -105,6 +106,7 @@ impl Builder<'_> {
         }
         resource.needs_hash = true;
         resource.metadata_map("annotations", name.origin);
+        // Kustomize combines these flags with OR, so `false` in an entry does not override `true` in `generatorOptions`.
         for options in defaults.into_iter().chain(entry.get("options")) {
             resource.needs_hash &= !options.flag("disableNameSuffixHash");
             if let Some(immutable) = options
@@ -141,6 +143,7 @@ impl Builder<'_> {
         set: &mut Accumulation,
     ) -> Result {
         let id = new.id();
+        // Kustomize treats an unknown `behavior` as `create`.
         let updates = matches!(behavior, "merge" | "replace");
         let old = match self.find_one(set, id, new.name(), |other| other.is_same(id))? {
             Some(index) if updates => &mut set.resources[index],
@@ -154,6 +157,7 @@ impl Builder<'_> {
                 return Ok(());
             }
         };
+        // Kustomize keeps the old labels and annotations, even with `behavior: replace`.
         self.stringify(&mut old.value, "labels");
         if let Some(metadata) = new.value.get("metadata") {
             self.add_metadata(old, metadata)?;
@@ -187,6 +191,7 @@ impl Builder<'_> {
             *first = generator;
         }
         old.value = new.value;
+        // Kustomize adds the hash only if both the old and the new generator enable it.
         old.needs_hash &= new.needs_hash;
         Ok(())
     }
@@ -204,6 +209,7 @@ impl Builder<'_> {
             else {
                 return self.fail(literal, "literal must have the form `key=value`");
             };
+            // Kustomize removes one pair of quotes from a literal, but not from a line of an env file.
             let unquoted = ['"', '\'']
                 .iter()
                 .find_map(|&quote| value.strip_prefix(quote)?.strip_suffix(quote));
@@ -264,6 +270,7 @@ impl Builder<'_> {
             let line = line.trim_start_matches('\u{feff}').trim_start();
             let start = end - line.len();
             let line = line.lines().next().unwrap_or_default();
+            // Kustomize keeps quotes, trailing spaces and a trailing `#` in the value. A key without `=` gets an empty value.
             let (key, value) = line.split_once('=').unwrap_or((line, ""));
             if !key.is_empty() && !key.starts_with('#') {
                 self.spend(2 * VALUE_WORK, file.origin)?;
@@ -344,6 +351,7 @@ fn hash(object: &Value) -> String {
         );
     }
     let digest = Sha256::digest(emit::go_json(&content, false));
+    // Kustomize's `hasher.encode` replaces these characters, so that a hash does not spell a word.
     let without_vowels = |digit| match digit {
         '0' => 'g',
         '1' => 'h',
@@ -360,6 +368,7 @@ fn hash(object: &Value) -> String {
 }
 
 fn wrapped_base64(bytes: &[u8]) -> String {
+    // Kustomize breaks Base64 into lines of this length, and the line breaks are part of the hash.
     const WIDTH: usize = 70;
     let text = BASE64.encode(bytes);
     if text.len() < WIDTH {

@@ -19,6 +19,7 @@ impl<'f> Builder<'f> {
         set: &mut Accumulation,
     ) -> Result {
         let name = entry.get("name").unwrap_or(entry);
+        // Kustomize inserts the name into a regular expression without escaping it, so `.` matches any character.
         let matcher = self.matcher(name.text(), ["^", TAG_AND_DIGEST], name)?;
         let (mut rewritten, mut others) = (FxHashSet::default(), Vec::new());
         let mut write = |builder: &mut Self, image: &mut Value| {
@@ -127,6 +128,7 @@ fn rewrite(image: &str, entry: &Value) -> String {
     let (tag, digest) = match ["newTag", "digest", "tagSuffix"].map(|key| entry.text_of(key)) {
         ["", "", ""] => (tag.to_owned(), digest),
         ["", "", suffix] => (format!("{tag}{suffix}"), ""),
+        // In kustomize, `newTag` alone removes the digest, and `digest` alone removes the tag.
         [tag, digest, _] => (tag.to_owned(), digest),
     };
     let mut image = entry

@@ -43,6 +43,7 @@ impl Builder<'_> {
         }
         let documents =
             self.read_yaml(&path, Some(start), OriginRole::Option, YamlVersion::Config)?;
+        // Kustomize ignores all documents of a kustomization file after the first.
         Ok(documents.into_iter().next().or(Some(Value::map(start))))
     }
 
@@ -69,6 +70,7 @@ impl Builder<'_> {
             Some(path) if !is_remote(written) && self.files.is_created_locally(&path) => {
                 format!("`{written}` {NOT_IN_GIT}")
             }
+            // Kustomize first tries an entry as a file, so a local file takes precedence over a remote of the same spelling.
             Some(path) if !is_remote(written) || self.files.read(&path).is_ok() => {
                 return Ok(Some(path));
             }
@@ -175,6 +177,7 @@ impl Builder<'_> {
                 Some(Value {
                     data: ValueContent::List(items),
                     ..
+                // Kustomize puts the items of a list after the other objects of the file.
                 }) => open.extend(items),
                 Some(items) => self.expect(items.is_null(), &items, "a list")?,
                 None => objects.push(object),

@@ -62,6 +62,7 @@ impl<'s> Merger<'_, '_, 's> {
         let base = match (base, patch) {
             (_, Some(patch)) if patch.is_null() => return Ok(None),
             (Some(base), None) if base.is_null() => {
+                // Kustomize keeps an explicit `null` of the base, but drops a key that has no value.
                 return Ok((!base.spelling().is_empty()).then_some(base));
             }
             (base, _) => base.filter(|base| !base.is_null()),
@@ -107,6 +108,7 @@ impl<'s> Merger<'_, '_, 's> {
             new.origin = self.builder.chain(new.origin, old.origin);
         }
         if let ValueContent::Scalar(scalar) = &mut new.data {
+            // kyaml keeps the quoting style of the old value, so a number that replaces `"1"` stays a string.
             scalar.kind = match (old.scalar_kind(), scalar.kind) {
                 (Some(ScalarKind::Quoted), _) => ScalarKind::Quoted,
                 (_, ScalarKind::Quoted) => ScalarKind::String,
@@ -246,6 +248,7 @@ impl<'s> Merger<'_, '_, 's> {
             .spend(count.saturating_pow(2).saturating_mul(20), origin)?;
         if keys.is_empty() {
             let mut set: Vec<Value> = Vec::new();
+            // Kustomize merges a list without merge keys, such as `finalizers`, as a set with the patch's items first.
             for item in changes.into_iter().chain(items) {
                 self.builder.expect(item.is_scalar(), &item, "a string")?;
                 if !item.is_null() && set.iter().all(|other| other.text() != item.text()) {
@@ -313,6 +316,7 @@ impl<'s> Merger<'_, '_, 's> {
                 .copied()
                 .zip(values.map(|entry| entry.value.text().to_owned()))
                 .collect();
+            // In kustomize, a base item without its merge key discards all items merged so far.
             if key.is_empty() {
                 merged.clear();
             } else if names.len() > 1 {

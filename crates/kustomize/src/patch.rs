@@ -28,6 +28,7 @@ impl Builder<'_> {
             let operations = self.load_patch(layer, entry, "patch", YamlVersion::Config)?;
             for index in self.targets(layer, self.require(entry, "target")?, set)? {
                 let resource = &mut set.resources[index];
+                // Kustomize records the previous identity for a JSON patch in `patches`, but not for one in `patchesJson6902`.
                 self.stringify(&mut resource.value, "annotations");
                 resource.record_id();
                 self.apply_json_patch(&mut resource.value, &operations[0])?;
@@ -42,6 +43,7 @@ impl Builder<'_> {
             (Some(target), [patch]) => {
                 self.stringify_metadata(patch);
                 for index in self.targets(layer, target, set)?.into_iter().rev() {
+                    // With a `target`, kustomize replaces the patch's `apiVersion` with that of the object.
                     let api_version = set.resources[index].value.text_of("apiVersion");
                     patch.set("apiVersion", Value::string(api_version, patch.origin));
                     self.merge_into(set, index, patch, options)?;
@@ -244,6 +246,7 @@ impl Builder<'_> {
             set.resources.remove(index);
             return Ok(());
         };
+        // Kustomize restores the object's identity after a patch. No option lets a patch change the namespace.
         for entry in api_version
             .into_iter()
             .chain(kind.filter(|_| !allows("allowKindChange")))

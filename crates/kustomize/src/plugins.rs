@@ -117,6 +117,7 @@ impl Builder<'_> {
     ) -> Result<Vec<Value>> {
         let entries = layer.file.items_of(field);
         let mut loaded = Accumulation::default();
+        // Kustomize loads inline plugins before those in files, whatever the order of the entries.
         for entry in entries.iter().filter(|entry| is_inline(entry)) {
             let documents = self.parse_inline(entry, OriginRole::Option, YamlVersion::Object)?;
             loaded.resources.extend(

@@ -188,6 +188,7 @@ impl NameReference<'_> {
                 candidates.retain(|resource| resource.id().effective().namespace == namespace);
             }
         }
+        // Kustomize narrows several candidates by their prefixes and suffixes, first leniently and then strictly.
         for allows_empty in [true, false] {
             if candidates.len() > 1 {
                 candidates.retain(|resource| {

@@ -77,6 +77,7 @@ impl<'a> ResourceId<'a> {
     /// With the namespace in the form in which it is compared.
     pub(super) fn effective(self) -> Self {
         let namespace = match self.namespace {
+            // These are the values of `ResId.EffectiveNamespace` in kyaml.
             _ if self.is_cluster_scoped() => "_non_namespaceable_",
             "" => "default",
             namespace => namespace,

@@ -44,6 +44,7 @@ impl Builder<'_> {
                     list.items()
                 }
                 (_, Some(value)) => slice::from_ref(value),
+                // Kustomize also runs the transformer of `commonLabels` if only `labels` is set. `buildMetadata` shows that run.
                 ("commonLabels", None) if !layer.file.items_of("labels").is_empty() => {
                     slice::from_ref(&no_labels)
                 }
@@ -84,6 +85,7 @@ impl Builder<'_> {
         plugin: Option<&Value>,
         set: &mut Accumulation,
     ) -> Result {
+        // Kustomize's namespace transformer skips the objects that `helmCharts` generates.
         for resource in set
             .resources
             .iter_mut()
@@ -112,6 +114,7 @@ impl Builder<'_> {
                     "mode must be `defaultOnly`, `allServiceAccounts` or `none`",
                 );
             }
+            // By default, kustomize sets the namespace only for subjects named `default`, whatever their kind.
             _ => Some(("name", "default")),
         };
         let blank = Value::blank(namespace.origin);
@@ -125,6 +128,7 @@ impl Builder<'_> {
         let is_binding = |kind| matches!(kind, "RoleBinding" | "ClusterRoleBinding");
         let own = FieldSpec::new(Gvk::default(), "metadata/namespace", true);
         let mut specs = specs.to_vec();
+        // Kustomize renames only a Namespace of `apiVersion: v1`, and handles the object's namespace and subjects separately.
         specs.retain(|spec| {
             spec.path != own.path
                 && (spec.path != ["metadata", "name"] || object.text_of("apiVersion") == "v1")
@@ -159,6 +163,7 @@ impl Builder<'_> {
         specs: &[&FieldSpec],
         set: &mut Accumulation,
     ) -> Result {
+        // Kustomize's prefix and suffix transformers skip these kinds: `prefixFieldSpecsToSkip`.
         let keeps_name = |resource: &BuildResource| {
             let id = resource.original_id();
             matches!(

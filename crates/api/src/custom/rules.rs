@@ -179,6 +179,7 @@ impl<'s, 't: 's> RuleWalk<'s, 't> {
     }
 
     fn rule(&mut self, node: Node<'t>, id: ShapeId, rule: &CelRule, program: &CompiledCelRule) {
+        // The API server skips a rule with `oldSelf` when it creates an object, unless `optionalOldSelf` is set.
         if program.rule.mentions("oldSelf") && !rule.has_optional_old_self {
             return;
         }
@@ -229,6 +230,7 @@ impl CelRule {
             .message
             .as_ref()
             .and_then(|message| message.text(bindings, budget));
+        // The API server falls back to `message` if `messageExpression` fails, is blank or has a line break.
         let own = own
             .as_deref()
             .map(str::trim)

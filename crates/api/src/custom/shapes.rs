@@ -82,6 +82,7 @@ fn whole(shapes: &mut Shapes, schema: &ValueSchema) -> ShapeKind {
         });
         named.collect::<Vec<_>>()
     };
+    // In CEL rules, the API server exposes only `name` and `generateName` of the metadata.
     let metadata = shapes.add(Shape {
         of: ShapeKind::Object(texts(&["name", "generateName"]).into_iter().collect()),
         ..Shape::default()

@@ -194,6 +194,7 @@ impl UpdateValidator<'_, '_> {
     }
 
     fn job(&mut self) {
+        // The API server lets a suspended Job change the scheduling fields of its template.
         if self.old.at("spec.suspend").is_some() {
             self.allow("spec.template.metadata", "labels annotations");
             self.allow(
@@ -206,9 +207,11 @@ impl UpdateValidator<'_, '_> {
         self.fixed("spec.podFailurePolicy spec.successPolicy spec.backoffLimitPerIndex");
         let number = |job: &Stored<'_>, key| job.node.get("spec")?.get(key)?.as_i64();
         let parallelism = number(&self.new, "parallelism");
+        // `SetDefaults_Job` sets `completions` to 1 only if `parallelism` is also absent.
         let old = number(&self.old, "completions")
             .or(number(&self.old, "parallelism").is_none().then_some(1));
         let new = number(&self.new, "completions").or(parallelism.is_none().then_some(1));
+        // The API server lets an Indexed Job change `completions` if the new value equals `parallelism`.
         let is_elastic =
             self.new.text("spec.completionMode") == "Indexed" && new == parallelism.or(Some(1));
         if old != new && !is_elastic {
@@ -222,6 +225,7 @@ impl UpdateValidator<'_, '_> {
                 .parse()
                 .unwrap_or(u64::MAX)
         };
+        // `validateOnlyAddedTolerations` ignores `tolerationSeconds` when it compares tolerations.
         self.allow("spec", "tolerations.tolerationSeconds");
         let (old, new) = (&*self.old, &*self.new);
         let is_gated = old.at("spec.schedulingGates").is_some();
@@ -348,6 +352,7 @@ impl UpdateValidator<'_, '_> {
             "accessModes capacity claimRef mountOptions persistentVolumeReclaimPolicy",
         );
         self.allow("spec", "storageClassName volumeAttributesClassName");
+        // The API server allows these fields to be set once, but not changed afterwards.
         for path in ["nodeAffinity", "csi.controllerExpandSecretRef"] {
             if self.old.at(&format!("spec.{path}")).is_none() {
                 self.allow("spec", path);

@@ -150,6 +150,7 @@ fn resources<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
             "if '*' is present, must not specify other resources without subresources",
         );
     }
+    // The API server compares each item only with the wildcards before it, so the order of the list matters.
     let (mut open, mut shared): (Vec<String>, Vec<String>) = (Vec::new(), Vec::new());
     for item in listed.items() {
         let text = item.text();
@@ -191,6 +192,7 @@ fn policy<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
         .map(|metadata| text(metadata, "name"))
         .unwrap_or_default();
     for key in list(spec, "auditAnnotations").filter_map(|annotation| annotation.get("key")) {
+        // The API server validates the key with the policy's name as its prefix.
         if let Some(why) = Grammar::Qualified.fault(&format!("{name}/{}", key.text())) {
             validator.invalid(key, why);
         }

@@ -105,6 +105,7 @@ pub(super) fn field_ref<'t>(validator: &mut Validator<'t>, reference: Node<'t>) 
         return;
     };
     let why = match field {
+        // The API server lowercases an annotation key before it validates it, but not a label key.
         "metadata.annotations" => Grammar::Qualified.fault(&key.to_lowercase()),
         "metadata.labels" => Grammar::Qualified.fault(key),
         _ => Some("error converting fieldPath: field label does not support subscript".into()),
@@ -123,6 +124,7 @@ pub(super) fn field_of_pod<'t>(
     if let Some(path) = reference.get("fieldPath") {
         let text = path.text();
         let has_key = text.ends_with("']") && text.contains("['");
+        // The API server converts the legacy `spec.host` to `spec.nodeName` before it checks the path.
         if !has_key && !text.is_empty() && !supported.contains(&&*text) && text != "spec.host" {
             validator.unsupported(path, supported);
         }

@@ -188,6 +188,7 @@ fn priority_level<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
 }
 
 fn limit_response<'t>(validator: &mut Validator<'t>, response: Node<'t>) {
+    // The API server's two messages say `Limited` where they mean `Queue`.
     match &*text(response, "type") {
         "Reject" => validator.forbid(
             response,

@@ -26,6 +26,7 @@ pub(super) fn job<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
             "must be no more than 63 characters: it becomes a label of the pods",
         );
     } else if self::text(spec, "completionMode") == "Indexed" && completions > 0 {
+        // The hostname of an indexed pod is the Job's name and the index, so the API server checks the highest index.
         let host = format!("{text}-{}", completions.saturating_sub(1));
         if Grammar::Label.fault(&host).is_some() {
             validator.invalid(

@@ -30,6 +30,7 @@ pub(super) fn object(validator: &mut Validator<'_>, scope: Scope) {
     }
     // A range without a name gets one from the server.
     let is_needed = validator.kind != "LimitRange";
+    // For compatibility, the API server validates a core Event less strictly than one of `events.k8s.io`.
     let is_old_event = validator.kind == "Event" && validator.group.is_empty();
     let grammar = match is_old_event {
         true => Grammar::PathSegment,
@@ -135,6 +136,7 @@ fn mask_trailing_dash(text: &str) -> Cow<'_, str> {
     match text.strip_suffix('-') {
         Some(rest) if !rest.is_empty() => {
             let mut name: String = rest.chars().collect();
+            // Upstream replaces the last two characters with `a`, so the one before the dash is not validated.
             name.pop();
             name.push('a');
             Cow::Owned(name)
@@ -190,6 +192,7 @@ pub(super) fn annotations<'t>(validator: &mut Validator<'t>, metadata: Node<'t>)
     let outer = std::mem::replace(&mut validator.topic, ErrorTopic::Label);
     let mut size = 0;
     for (key, value) in map(metadata, "annotations") {
+        // The API server lowercases an annotation key before it validates it, but not a label key.
         if let Some(why) = Grammar::Qualified.fault(&key.to_lowercase()) {
             validator.invalid_key(value, why);
         }

@@ -24,6 +24,7 @@ pub(super) fn pod<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
             "cannot be set until all schedulingGates have been cleared",
         );
     }
+    // The API server rejects white space around an image only in a Pod, not in a template.
     for container in list(spec, "containers").chain(list(spec, "initContainers")) {
         let image = text(container, "image");
         if image.trim() != image
@@ -92,6 +93,7 @@ fn annotations<'t>(validator: &mut Validator<'t>, metadata: Node<'t>, spec: Node
 }
 
 fn is_deletion_cost(text: &str) -> bool {
+    // The API server's `validFirstDigit` rejects `+10` and `008`, although Go can parse them.
     let digits = text.strip_prefix('-').unwrap_or(text);
     let has_good_start = text.starts_with('-') || text == "0" || !text.starts_with(['0', '+']);
     has_good_start && !digits.starts_with('+') && text.parse::<i32>().is_ok()
@@ -100,6 +102,7 @@ fn is_deletion_cost(text: &str) -> bool {
 /// Validates the spec of a pod or template.
 pub(super) fn spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     validator.pods.push(spec);
+    // The API server defaults the grace period to 30 seconds, and converts a negative one to 1.
     let pod = Pod {
         grace_period: spec
             .int_at("terminationGracePeriodSeconds")
@@ -143,6 +146,7 @@ fn containers<'t>(validator: &mut Validator<'t>, pod: &Pod<'t>) {
             if role != ContainerList::Ephemeral {
                 container::host_ports(validator, container, &mut host_ports);
             }
+            // Init containers run one at a time, so the API server checks the host ports of each one separately.
             if role == ContainerList::Init {
                 host_ports.clear();
             }
@@ -204,6 +208,7 @@ fn list_of_claims<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
 fn host<'t>(validator: &mut Validator<'t>, pod: &Pod<'t>) {
     let spec = pod.spec;
     if spec.is_true("hostNetwork") {
+        // The API server checks this only for `containers`, not for init containers.
         for port in list(spec, "containers").flat_map(|container| list(container, "ports")) {
             let (host, own) = (
                 port.int_at("hostPort").unwrap_or(0),
@@ -275,6 +280,7 @@ fn dns<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let length: usize = list(config, "searches")
         .map(|search| search.text().len() + 1)
         .sum();
+    // The API server joins the domains with spaces and allows 2048 characters. This sum counts one space more.
     if length > 2049
         && let Some(searches) = config.get("searches")
     {

@@ -61,6 +61,7 @@ fn is_native(name: &str) -> bool {
 
 /// `IsExtendedResourceName`.
 fn is_extended(name: &str) -> bool {
+    // The API server also validates the name with `requests.` before it, because a quota uses that form.
     !is_native(name)
         && !name.starts_with("requests.")
         && Grammar::Qualified

@@ -153,6 +153,7 @@ fn source<'t>(validator: &mut Validator<'t>, kind: &str, source: Node<'t>) {
             "must set a target",
         );
     }
+    // The API server accepts both `value` and `averageValue` for an Object metric.
     if kind != "object" && needs.iter().filter(|field| there(field)).count() > 1 {
         validator.forbid(target, "averageValue", "may not set both targets");
     }

@@ -178,6 +178,7 @@ pub(super) fn container<'t>(validator: &mut Validator<'t>, context: Node<'t>) {
         );
     }
     let added = context.items_at("/capabilities/add");
+    // The API server compares only this spelling, so it accepts the usual `SYS_ADMIN`.
     for _ in added.filter(|capability| capability.text() == "CAP_SYS_ADMIN") {
         validator.invalid(
             context,

@@ -223,6 +223,7 @@ fn cluster_ips<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
 
 fn check_load_balancer<'t>(validator: &mut Validator<'t>, spec: Node<'t>, kind: &str) {
     let is_balancer = kind == "LoadBalancer";
+    // For historical reasons, the API server allows spaces around these CIDRs.
     for network in list(spec, "loadBalancerSourceRanges") {
         if ip::parse_network(network.text().trim()).is_none() {
             validator.invalid(
@@ -277,6 +278,7 @@ fn affinity<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
             .as_i64()
             .is_some_and(|seconds| !(1..=86400).contains(&seconds))
     {
+        // The API server accepts 86400, although its message says "less than".
         validator.invalid(timeout, "must be greater than 0 and less than 86400");
     }
 }

@@ -450,6 +450,7 @@ fn json_key<'t>(
         .and_then(|data| data.get(key))
         .or_else(|| root.get("data")?.get(key));
     if let (Some(value), Some(bytes)) = (value, bytes) {
+        // The API server decodes the value into a Go map, which also accepts `null`.
         let is_object =
             serde_json::from_slice::<serde_json::Map<String, serde_json::Value>>(&bytes).is_ok()
                 || bytes.trim_ascii() == b"null";

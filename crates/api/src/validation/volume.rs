@@ -136,6 +136,7 @@ fn is_initiator(text: &str) -> bool {
     let letters = |rest: &str, wanted: usize| {
         rest.len() == wanted && rest.bytes().all(|b| b.is_ascii_alphanumeric())
     };
+    // The API server's patterns have an unescaped dot after `eui` and `naa`, so any character matches there.
     if let Some(rest) = text.strip_prefix("eui") {
         return rest.get(1..).is_some_and(|rest| letters(rest, 16));
     }
@@ -284,6 +285,7 @@ pub(super) fn projected<'t>(validator: &mut Validator<'t>, volume: Node<'t>) {
         {
             validator.forbidden(other, "may not specify more than 1 volume type per source");
         }
+        // The API server does not check the path of a `serviceAccountToken` for duplicates.
         let listed = source.each_of(["secret", "configMap", "downwardAPI"]);
         let files = listed
             .flat_map(|source| list(source, "items"))

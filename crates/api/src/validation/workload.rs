@@ -62,6 +62,7 @@ fn number(value: Node<'_>) -> Option<i64> {
 
 /// `ValidateReplicaSetSpec`.
 pub(super) fn replica_set<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
+    // The API server's message says "deployment" for a ReplicaSet.
     selector(validator, spec, "deployment");
     template(validator, spec);
 }

@@ -75,9 +75,11 @@ impl VersionBound {
         match self.operator {
             ">=" | "=>" => exact.is_ge(),
             "<" => exact.is_lt(),
+            // Masterminds/semver treats missing numbers as wildcards: `>1.2` means `>=1.3.0`, and `<=1.2` includes 1.2.9.
             ">" => coarse.is_gt(),
             "<=" | "=<" => coarse.is_le(),
             "!=" => coarse.is_ne(),
+            // In Masterminds/semver, `~0.0.0` matches every version.
             "~" | "~>" => {
                 exact.is_ge() && (shares(self.given.min(2)) || self.given == 3 && own == [0; 3])
             }

@@ -7,6 +7,7 @@ pub fn seconds(text: &str) -> Option<f64> {
         Some(rest) => (-1, rest),
         None => (1, text.strip_prefix('+').unwrap_or(text)),
     };
+    // Go accepts `0` without a unit, but no other number.
     if rest == "0" {
         return Some(0.0);
     }
@@ -76,6 +77,7 @@ const HOUR: i128 = 3_600_000_000_000;
 fn unit_nanos(unit: &str) -> Option<i128> {
     Some(match unit {
         "ns" => 1,
+        // Go accepts both the micro sign (U+00B5) and the Greek letter mu (U+03BC).
         "us" | "µs" | "μs" => 1_000,
         "ms" => 1_000_000,
         "s" => 1_000_000_000,

@@ -76,6 +76,7 @@ impl<'a> Executor<'a> {
                     dot,
                 },
             )?;
+            // Go's `evalPipeline` unwraps each result from its interface, which turns nil into the invalid `reflect.Value`.
             piped = Some(if value.is_nil() {
                 GoData::Invalid.at(value.source)
             } else {
@@ -197,6 +198,7 @@ impl<'a> Executor<'a> {
             };
             let found = match value.data {
                 _ if value.is_unknown() => Ok(self.unknown(value.source)),
+                // Go's `evalField` returns an invalid receiver without an error, so `(.a).b` succeeds where `.a.b` fails.
                 GoData::Invalid => Ok(value),
                 GoData::Nil => Err(format!("nil pointer evaluating interface {{}}.{name}")),
                 GoData::Map(_) if command.count() > 0 => {
@@ -210,6 +212,7 @@ impl<'a> Executor<'a> {
                         Err(format!("map has no entry for key {name:?}"))
                     }
                     None if self.dialect == Dialect::ArgoCd => Ok(GoData::Invalid.into()),
+                    // Helm sets `missingkey=zero`. Argo CD keeps Go's default, which returns the invalid value.
                     None => Ok(map.zero()),
                 },
                 _ => Err(no_field()),
@@ -249,6 +252,7 @@ impl<'a> Executor<'a> {
             args.push(self.argument(scope, operand.span, parameter, value)?);
         }
         if let Some(value) = command.piped {
+            // Go reports a piped value of the wrong type at the last written argument.
             args.push(self.argument(
                 scope,
                 command.last(),
@@ -359,6 +363,7 @@ impl<'a> Executor<'a> {
         let message = match (parameter, value.data) {
             (b'a' | b'd', GoData::Invalid) => return Ok(GoData::Nil.at(value.source)),
             (b'a' | b'd', _) | (b's', GoData::Str(_)) => return Ok(value),
+            // Go's `validateType` turns a missing value into the nil map or nil slice of the parameter.
             (b'm', GoData::Invalid) => return Ok(self.heap.map(MapKind::Nil, []).into()),
             (b'l', GoData::Invalid) => return Ok(self.heap.list(ListKind::Nil, []).into()),
             (b'm', GoData::Map(map)) if matches!(map.kind.get(), MapKind::Values(_)) => {

@@ -101,6 +101,7 @@ impl<'a> Executor<'a> {
         }
         let unit = Rc::new(unit);
         for (index, definition) in unit.template.definitions.iter().enumerate() {
+            // In Go's `text/template`, a definition with only white space does not replace an existing one.
             if self.heap.spend(4)
                 && !(definition.is_blank && self.named.contains_key(&*definition.name))
             {
@@ -395,6 +396,7 @@ impl<'a> Executor<'a> {
                     .into_iter()
                     .map(|entry| (heap.str(entry.key, entry.key_source), entry.value)),
             ),
+            // Go's `range` also counts up to an integer, but then allows only one variable.
             GoData::Int(count) | GoData::Int64(count) if pipeline.variables.len() < 2 => Box::new(
                 indexes
                     .take(count.max(0) as usize)

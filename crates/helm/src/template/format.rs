@@ -51,6 +51,7 @@ pub(super) fn printf<'a>(
         }
     }
     out.push_range(format, format.range_of(reader.rest));
+    // Go's `fmt` does not report extra arguments if the format has an index such as `%[1]s`.
     if !reader.is_reordered && reader.next < args.len() {
         for (index, extra) in args[reader.next..].iter().enumerate() {
             out.push_str(if index == 0 { "%!(EXTRA " } else { ", " });
@@ -386,6 +387,7 @@ impl Verb<'_> {
         );
         let digits = match self.letter {
             _ if !number.is_finite() => return Some(shortest(number, 6)),
+            // Go's `%v` uses an exponent from one million on, so the value `1000000` prints as `1e+06`.
             'v' | 'W' | 'g' | 'G' if self.precision.is_none() => shortest(size, 6),
             'v' | 'W' | 'g' | 'G' => shortest(
                 format!("{size:.*e}", precision.max(1) - 1).parse().ok()?,

@@ -26,6 +26,7 @@ pub(super) fn marshal<'a>(heap: &'a Heap, value: GoValue<'a>) -> GoValue<'a> {
             }
             _ => return value,
         },
+        // Go's `encoding/json` writes a `[]byte` as Base64.
         GoData::Bytes(bytes) => {
             heap.string(&data_encoding::BASE64.encode(&to_bytes(bytes.text)))
                 .data
@@ -40,6 +41,7 @@ pub(super) fn marshal<'a>(heap: &'a Heap, value: GoValue<'a>) -> GoValue<'a> {
 pub(super) fn atom(value: GoValue<'_>) -> String {
     match value.data {
         GoData::Bool(value) => value.to_string(),
+        // Go's `encoding/json` uses an exponent only from 1e21 on and below 1e-6.
         GoData::Float(number) if number.abs() >= 1e21 => format!("{number:e}").replace('e', "e+"),
         GoData::Float(number) if number != 0.0 && number.abs() < 1e-6 => format!("{number:e}"),
         GoData::Float(number) => number.to_string(),

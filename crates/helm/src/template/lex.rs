@@ -66,6 +66,7 @@ pub(super) fn token(text: &str, from: usize) -> Result<Token, SyntaxError> {
     let (kind, length) = match rest.as_bytes() {
         [] => return Err(fail("unclosed action")),
         [b'}', b'}', ..] => (TokenKind::Close, 2),
+        // In Go, `-}}` is a trim marker only after white space.
         [b'-', b'}', b'}', ..] if start > from => (TokenKind::Close, 3),
         [b':', b'=', ..] => (TokenKind::Declare, 2),
         [b':', ..] => return Err(fail("expected :=")),

@@ -181,6 +181,7 @@ impl<'t> TemplateParser<'t> {
         let open = memchr::memchr_iter(b'{', bytes).find(|at| bytes.get(at + 1) == Some(&b'{'));
         let (mut text, action) = rest.split_at(open.unwrap_or(rest.len()));
         let mut length = text.len() + action.len().min(2);
+        // In Go, `{{-` is a trim marker only before white space, so `{{-3}}` prints a number.
         if action
             .strip_prefix("{{-")
             .is_some_and(|inside| inside.starts_with(SPACES))
@@ -236,6 +237,7 @@ impl<'t> TemplateParser<'t> {
         let (mut otherwise, mut is_chained) = (Vec::new(), false);
         if end.is_some_and(|end| self.slice(end) == "else") {
             let token = self.next()?;
+            // Go allows `else if` only after `if`, and `else with` only after `with`.
             is_chained = self.slice(token.span) == keyword && keyword != "range";
             if is_chained {
                 otherwise.push(self.nested(span, |parser| parser.branch(token.span))?);

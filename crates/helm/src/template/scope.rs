@@ -5,7 +5,7 @@ use seaworthy_base::span::Span;
 use super::{GoValue, ParsedTemplate, TextSource};
 use crate::ErrorKind;
 
-/// Upper limit for the steps of a [`ExecError`].
+/// Upper limit for the steps of an [`ExecError`].
 const MAX_TRACE: usize = 12;
 
 /// Why a template stopped.

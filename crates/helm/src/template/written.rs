@@ -8,7 +8,7 @@ use super::parse::SyntaxError;
 use super::text::{MAX_TEXT, TextBuilder, TracedText};
 use super::value::{GoData, GoMapEntry, GoValue, ListKind, MapKind};
 
-/// A value in a file, with aliases and merges resolved. Unlike a [`Value`], it outlives a rendering.
+/// A value in a file, with aliases and merges resolved. Unlike a [`GoValue`], it outlives a rendering.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct WrittenValue {
     /// For a string without escapes, the characters between the quotes.
@@ -117,6 +117,7 @@ impl WrittenValue {
             WrittenContent::Str(text, _) => text.to_string(),
             WrittenContent::Bool(value) => value.to_string(),
             WrittenContent::Number(value) if value.fract() == 0.0 => value.to_string(),
+            // `sigs.k8s.io/yaml` formats a float for a string field with 32 bits, so `appVersion: 1.10` becomes `1.1`.
             WrittenContent::Number(value) => (*value as f32).to_string(),
             _ => String::new(),
         }

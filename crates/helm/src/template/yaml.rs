@@ -46,6 +46,7 @@ impl<'a> Emitter<'a> {
         match value.data {
             _ if self.out.is_full() => {}
             GoData::List(list) if value.is_true() => {
+                // go-yaml v2 does not indent a list under its key. Version 3 does.
                 let indent = if follows_key && !self.is_pretty {
                     indent - 2
                 } else {
@@ -66,6 +67,7 @@ impl<'a> Emitter<'a> {
                     if index > 0 || follows_key {
                         self.new_line(indent);
                     }
+                    // go-yaml writes a key after `? ` if it has a line break or more than 128 bytes.
                     let is_simple = entry.key.len() <= 128 && !entry.key.contains(is_break);
                     self.out.push_str(if is_simple { "" } else { "? " });
                     self.string(&entry.key_text(), indent + 2, !is_simple);

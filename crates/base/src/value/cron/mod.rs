@@ -23,6 +23,7 @@ const FIELDS: [(u32, u32, &[&str]); 5] = [
 /// Returns the API server's error for an invalid schedule.
 #[must_use]
 pub fn fault(schedule: &str) -> Option<String> {
+    // The API server's `validateScheduleFormat` looks for `TZ` anywhere in the schedule.
     if schedule.contains("TZ") {
         return Some("cannot use TZ or CRON_TZ in schedule, use timeZone field instead".to_owned());
     }
@@ -63,6 +64,7 @@ fn range_fault(range: &str, least: u32, most: u32, names: &[&str]) -> Option<Str
         value_of(text, least, names).ok_or_else(|| format!("failed to parse int from {text}"))
     };
     let (start, mut end) = match (is_all, limits.next()) {
+        // robfig/cron's `getRange` ignores the rest of a range that starts with `*` or `?`, so `*-5` is valid.
         (true, _) => (least, most),
         (false, high) => {
             let start = match number(low) {
@@ -87,6 +89,7 @@ fn range_fault(range: &str, least: u32, most: u32, names: &[&str]) -> Option<Str
             ));
         }
     };
+    // robfig/cron reads `5/15` as a range from 5 to the maximum.
     if range.contains('/') && !bounds.contains('-') {
         end = most;
     }

@@ -5,6 +5,7 @@ use super::{Call, CallResult, Dialect, Function, function};
 pub(super) const ALL: &[Function] = &[
     function("upper", "s", |c| map(c, |_, letter| upper(letter))),
     function("lower", "s", |c| map(c, |_, letter| lower(letter))),
+    // Sprig calls Go's `strings.Title`, for which `_` and digits do not end a word.
     function("title", "s", |c| {
         map(c, |before, letter| {
             let starts_word = before.is_whitespace()
@@ -30,6 +31,7 @@ pub(super) const ALL: &[Function] = &[
             }
         })
     }),
+    // Sprig's `initials` takes the first byte of each word, not the first character.
     function("initials", "s", |c| {
         c.ok_str(
             c.str(0)
@@ -39,6 +41,7 @@ pub(super) const ALL: &[Function] = &[
                 .collect::<String>(),
         )
     }),
+    // Sprig's `camelcase` calls `xstrings.ToPascalCase`, so the first letter is uppercase.
     function("camelcase", "s", |c| c.ok_str(pascal_case(c.str(0)))),
     function("snakecase", "s", |c| {
         c.ok_str(separate_words(c.str(0), '_'))

@@ -77,11 +77,13 @@ pub(super) const ALL: &[Function] = &[
     function("has mustHas", "da", |c| {
         c.ok_bool(!c.args[1].is_nil() && contains(c, c.items(1)?, &c.args[0]))
     }),
+    // Sprig's `slice` replaces Go's built-in function, so it does not accept strings.
     function("slice mustSlice", "aa*", slice),
     function("concat", "a*", |c| {
         let lists = (0..c.args.len())
             .map(|index| c.items(index))
             .collect::<Result<Vec<_>, _>>()?;
+        // Sprig appends to a nil slice, so the result is `null` in JSON if all lists are empty.
         let kind = if c.args.iter().any(GoValue::is_true) {
             ListKind::Any
         } else {
@@ -99,6 +101,7 @@ pub(super) const ALL: &[Function] = &[
             c.items(1)?.chunks(size).flat_map(|chunk| list(c, chunk)),
         )
     }),
+    // Sprig gives a last key without a value the empty string.
     function("dict", "a*", |c| {
         let pairs = c.args.chunks(2);
         c.ok_map(
@@ -112,6 +115,7 @@ pub(super) const ALL: &[Function] = &[
             }),
         )
     }),
+    // Sprig's `get` returns the empty string for a missing key, not nil.
     function("get", "ms", |c| {
         Ok(c.map(0)
             .get(c.str(1))
@@ -241,6 +245,7 @@ fn slice<'a>(c: &Call<'_, 'a>) -> CallResult<'a> {
                 .ok_or("reflect.Value.Slice: slice index out of bounds")?;
             c.ok_list(list.kind, part.iter().copied())
         }
+        // Sprig returns nil for an empty list, without checking the bounds.
         _ => Ok(GoValue::default()),
     }
 }
@@ -257,6 +262,7 @@ fn dig<'a>(c: &Call<'_, 'a>) -> CallResult<'a> {
         )
     };
     for key in keys {
+        // Sprig asserts the exact type `map[string]interface{}`, so `dig` fails on `.Values` itself.
         let map = value
             .as_map()
             .filter(|map| map.kind.get() == MapKind::Any)

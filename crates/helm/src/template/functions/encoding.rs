@@ -44,6 +44,7 @@ pub(super) const ALL: &[Function] = &[
     function("b32enc", "s", |c| {
         c.ok_str(BASE32.encode(&to_bytes(c.str(0))))
     }),
+    // Sprig's `b64dec` and `b32dec` return the error message as their result.
     function("b64dec", "s", |c| {
         c.ok_str(decode_base64(c.str(0)).unwrap_or_else(|error| error))
     }),
@@ -199,6 +200,7 @@ fn hash<'a, D: Digest>(c: &Call<'_, 'a>) -> CallResult<'a> {
 }
 
 fn escape<'a>(c: &Call<'_, 'a>, escape: fn(char) -> Option<String>) -> CallResult<'a> {
+    // Go's `evalArgs` prints nil as `<no value>` for `html`, `js` and `urlquery`.
     let args: Vec<_> = c
         .args
         .iter()

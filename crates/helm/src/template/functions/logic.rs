@@ -50,6 +50,7 @@ pub(super) const ALL: &[Function] = &[
             chosen
         })
     }),
+    // Helm's `required` fails only for nil and the empty string. It accepts `0`, `false` and an empty list.
     function("required", "sa", |c| match c.args[1] {
         value if value.is_nil() || value.as_str() == Some("") => Err(c.str(0).to_owned()),
         value => Ok(value),
@@ -109,6 +110,7 @@ fn order(a: GoValue<'_>, b: GoValue<'_>) -> Result<Ordering, String> {
         _ if a.is_nil() || b.is_nil() || a.kind_name() == b.kind_name() => {
             Err("invalid type for comparison".to_owned())
         }
+        // Go does not compare an integer with a float, so `eq .Values.replicas 1` fails for a number from a values file.
         _ => Err(format!(
             "incompatible types for comparison: {} and {}",
             a.type_name(),

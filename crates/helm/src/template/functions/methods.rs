@@ -173,6 +173,7 @@ fn increment<'a>(c: &Call<'_, 'a>, part: usize) -> CallResult<'a> {
         prerelease,
         ..
     } = version_at(c, 0)?;
+    // In Masterminds/semver, `IncPatch` of a prerelease only removes the prerelease.
     numbers[part] = numbers[part].wrapping_add(u64::from(part < 2 || prerelease.is_empty()));
     numbers[part + 1..].fill(0);
     let next = SemVer {

@@ -7,6 +7,7 @@ pub(super) const ALL: &[Function] = &[
     function("int", "a", |c| c.ok(GoData::Int(to_int(c.args[0])))),
     function("int64", "a", |c| c.ok(GoData::Int64(to_int(c.args[0])))),
     function("float64", "a", |c| c.ok(GoData::Float(to_float(c.args[0])))),
+    // Sprig ignores the error of `strconv.Atoi`, which returns 0 for invalid text and the nearest limit on overflow.
     function("atoi", "s", |c| {
         c.ok(GoData::Int(
             c.str(0)
@@ -15,6 +16,7 @@ pub(super) const ALL: &[Function] = &[
                 .clamp(i64::MIN.into(), i64::MAX.into()) as i64,
         ))
     }),
+    // Sprig's `toDecimal` reads an octal number, such as a file mode.
     function("toDecimal", "a", |c| {
         c.ok(GoData::Int64(
             i64::from_str_radix(c.to_text(c.args[0]).text, 8).unwrap_or_default(),
@@ -52,6 +54,7 @@ pub(super) const ALL: &[Function] = &[
     function("ceil", "a", |c| {
         c.ok(GoData::Float(to_float(c.args[0]).ceil()))
     }),
+    // Sprig compares the signed fraction with the threshold, so a negative number is rounded down.
     function("round", "aif*", |c| {
         let scale = 10_f64.powf(c.int(1) as f64);
         let (scaled, threshold) = (
@@ -86,8 +89,10 @@ pub(super) fn to_int(value: GoValue<'_>) -> i64 {
     match value.data {
         GoData::Bool(value) => value.into(),
         GoData::Float(number) if number.abs() < -(i64::MIN as f64) => number as i64,
+        // On amd64, Go converts a float that is out of range to the smallest integer.
         GoData::Float(_) => i64::MIN,
         GoData::Str(text) => {
+            // `cast` removes a fraction of zeros and parses with base 0: `"3.0"` is 3, `"3.9"` is 0, and `"010"` is 8.
             let whole = text
                 .text
                 .strip_suffix('0')

@@ -10,6 +10,7 @@ use super::methods::version_object;
 use super::{Call, CallResult, Function, ListKind, function};
 
 pub(super) const ALL: &[Function] = &[
+    // Sprig's `regexMatch` ignores the error of an invalid pattern and returns false.
     function("regexMatch", "ss", |c| {
         c.ok_bool(compiled(c).is_ok_and(|regex| regex.is_match(c.str(1))))
     }),
@@ -26,6 +27,7 @@ pub(super) const ALL: &[Function] = &[
     }),
     function("regexFindAll mustRegexFindAll", "ssi", |c| {
         let regex = compiled(c)?;
+        // In Go's `FindAllString`, a negative count means all matches. The cast makes it a very large limit.
         let mut found = regex
             .find_iter(c.str(1))
             .take(c.int(2) as usize)

@@ -50,6 +50,7 @@ pub(super) const ALL: &[Function] = &[
     }),
     function("shuffle", "s", |c| random(c, c.str(0))),
     function("bcrypt", "s", |c| random(c, &bcrypt(c))),
+    // Sprig returns the errors of `htpasswd`, `derivePassword` and `genPrivateKey` as their result.
     function("htpasswd", "ss", |c| match c.str(0) {
         user if user.contains(':') => c.ok_str(format!("invalid username: {user}")),
         user => random(c, &format!("{user}:{}", bcrypt(c))),

@@ -119,6 +119,7 @@ pub(super) const ALL: &[Function] = &[
 
 pub(super) fn print(c: &Call<'_, '_>, out: &mut TextBuilder, is_line: bool) {
     for (index, value) in c.args.iter().enumerate() {
+        // Go's `fmt.Sprint` adds a space only between two operands that are not strings.
         if index > 0 && (is_line || value.as_str().or(c.args[index - 1].as_str()).is_none()) {
             out.push_str(" ");
         }
@@ -212,6 +213,7 @@ fn numbered<'a>(c: &Call<'_, 'a>, parts: Vec<GoValue<'a>>) -> CallResult<'a> {
 }
 
 fn abbreviate(text: &[u8], offset: i64, width: i64) -> String {
+    // Sprig returns the text unchanged if the width is too small. The other limits are those of `goutils.AbbreviateFull`.
     if width < 4 || offset > 0 && width < 7 || text.len() as i64 <= width {
         return from_bytes(text);
     }

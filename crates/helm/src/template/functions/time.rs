@@ -25,6 +25,7 @@ pub(super) const ALL: &[Function] = &[
     function("htmlDateInZone", "as", |c| {
         format_date(c, "2006-01-02", 0, c.str(1))
     }),
+    // Sprig's `toDate` ignores a parse error and returns the zero time.
     function("toDate", "ss", |c| {
         c.ok(GoData::Time(parse(c).unwrap_or(ZERO)))
     }),
@@ -36,6 +37,7 @@ pub(super) const ALL: &[Function] = &[
     function("unixEpoch", "t", |c| {
         c.ok_str(seconds(c.args[0]).to_string())
     }),
+    // Sprig's `dateModify` returns the time unchanged if the duration is invalid.
     function("dateModify date_modify", "st", |c| {
         Ok(modify(c).unwrap_or(c.args[1]))
     }),
@@ -46,6 +48,7 @@ pub(super) const ALL: &[Function] = &[
                 .saturating_mul(SECOND),
         ))
     }),
+    // Sprig's `duration` accepts only a string or an `int64`. Any other number, such as one from a values file, gives `0s`.
     function("duration", "a", |c| {
         let seconds = match c.args[0].data {
             GoData::Str(text) => text.text.parse().unwrap_or_default(),
@@ -130,6 +133,7 @@ pub(crate) fn duration_text(nanos: i64) -> String {
 fn seconds(value: GoValue<'_>) -> i64 {
     match value.data {
         GoData::Time(seconds) => seconds,
+        // Sprig's `dateInZone` uses the current time for any other type, including strings and floats.
         _ => value.as_int().unwrap_or(NOW),
     }
 }
@@ -164,6 +168,7 @@ fn directives(mut layout: &str, is_utc: bool) -> String {
 }
 
 fn format(layout: &str, time: i64, zone: &str) -> String {
+    // Sprig's `dateInZone` uses UTC if the zone is unknown.
     let zone = if zone == "UTC" {
         TimeZone::UTC
     } else {
@@ -221,6 +226,7 @@ fn round<'a>(c: &Call<'_, 'a>) -> CallResult<'a> {
         (60.0, "m"),
         (1.0, "s"),
     ];
+    // Sprig's `durationRound` compares with `>`, so exactly one hour is `60m`.
     let unit = units.iter().find(|(size, _)| seconds.abs() > *size);
     c.ok_str(unit.map_or_else(
         || "0s".to_owned(),

@@ -8,6 +8,7 @@ use super::{
 };
 
 pub(super) const ALL: &[Function] = &[
+    // Helm's `toToml` returns the error message as its result.
     function("toToml", "d", |c| {
         encode(c).or_else(|error| {
             if c.args[0].is_nil() {
