@@ -429,8 +429,8 @@ fn a_large_change_fits_into_a_comment() {
 }
 
 /// The recorded verdicts of a real API server. Without optimization, only for the kinds that start with `S`.
-#[test]
 #[needs_shared("updates")]
+#[test]
 fn updates_are_refused_as_by_the_api_server() {
     let shared = shared("updates");
     let (crds, only) = if cfg!(debug_assertions) {

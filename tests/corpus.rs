@@ -45,8 +45,8 @@ fn top(corpus: &Path) -> Vec<PathBuf> {
     paths
 }
 
-#[test]
 #[needs_shared("corpus")]
+#[test]
 fn every_location_is_valid() {
     let corpus = shared("corpus");
     let report: Value = serde_json::from_str(&report(&corpus, "2", &top(&corpus))).unwrap();
@@ -77,8 +77,8 @@ fn every_location_is_valid() {
     );
 }
 
-#[test]
 #[needs_shared("corpus")]
+#[test]
 fn threads_and_the_order_of_paths_change_nothing() {
     let corpus = shared("corpus");
     let mut paths = top(&corpus);
@@ -158,8 +158,8 @@ const OF_FORM: [Edit; 4] = [
     },
 ];
 
-#[test]
 #[needs_shared("corpus")]
+#[test]
 fn a_baseline_survives_reformatting() {
     let corpus = shared("corpus");
     let disk = tempfile::tempdir().unwrap();

@@ -151,8 +151,8 @@ const MAPPED: &[(&str, &str)] = &[
     ("trivy-checks", "trivy"),
 ];
 
-#[test]
 #[needs_shared("conformance/mapping.yaml")]
+#[test]
 fn the_rules_match_the_mapping() {
     let mapping = shared("conformance/mapping.yaml");
     let mapping = fs::read_to_string(mapping).unwrap();

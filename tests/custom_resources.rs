@@ -314,9 +314,9 @@ fn tables_are_small_documented_and_consistent() {
 }
 
 /// Corrupts Rook's examples in several ways, and compares the built-in table with the CRDs that it was made from.
-#[test]
 #[needs_shared("custom-kinds")]
 #[needs_shared("corpus")]
+#[test]
 fn a_table_finds_the_same_faults_as_its_crds() {
     let (path, examples) = (shared("custom-kinds/crds/rook.yaml"), shared("corpus/rook"));
     let (mut tree, mut crds, mut count) = (Tree::default(), CustomKinds::default(), 0);

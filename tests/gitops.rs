@@ -25,8 +25,8 @@ const SETTINGS: [&str; 8] = [
     "owner_labels",
 ];
 
-#[test]
 #[needs_shared("gitops/cases.jsonl")]
+#[test]
 fn renders_what_the_controllers_render() {
     let path = shared("gitops/cases.jsonl");
     let cases = fs::read_to_string(path).unwrap();

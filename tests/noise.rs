@@ -42,9 +42,9 @@ struct Row {
     advice: usize,
 }
 
-#[test]
 #[needs_shared("corpus")]
 #[needs_shared("helm")]
+#[test]
 fn charts_with_default_values_have_few_findings() {
     let (corpus, charts) = (shared("corpus"), shared("helm/expected"));
     let rules = seaworthy_rules::rules().unwrap();

@@ -58,8 +58,8 @@ impl Hooked {
     }
 }
 
-#[test]
 #[needs_program("pre-commit")]
+#[test]
 fn a_new_error_stops_the_commit_and_an_old_one_is_not_passed_in_silence() {
     let hooked = Hooked::new();
     hooked.stage(&[("app/pod.yaml", POD)]);
@@ -75,8 +75,8 @@ fn a_new_error_stops_the_commit_and_an_old_one_is_not_passed_in_silence() {
         .says("host-pid");
 }
 
-#[test]
 #[needs_program("pre-commit")]
+#[test]
 fn a_range_of_commits_is_checked_even_if_its_end_is_not_checked_out() {
     let hooked = Hooked::new();
     let range = |from, to| hooked.run(&["seaworthy-system", "--from-ref", from, "--to-ref", to]);
@@ -98,8 +98,8 @@ fn a_range_of_commits_is_checked_even_if_its_end_is_not_checked_out() {
         .keeps_quiet_about("host-pid");
 }
 
-#[test]
 #[needs_program("pre-commit")]
+#[test]
 fn changed_files_that_cannot_be_checked_are_named() {
     let hooked = Hooked::new();
     let template = "apiVersion: v1\nkind: {{ kind }}\n";

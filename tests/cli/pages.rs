@@ -140,8 +140,8 @@ fn kubectl_finds_it_under_its_own_name() {
         .says("Usage: kubectl seaworthy check [OPTIONS]");
 }
 
-#[test]
 #[needs_program("bash")]
+#[test]
 #[cfg(unix)]
 fn bash_reads_its_completions() {
     let script = seaworthy().args(["completions", "bash"]).run().stdout;

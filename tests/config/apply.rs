@@ -133,7 +133,7 @@ fn an_invalid_value_is_reported_with_its_location() {
     let why = made.expect_err("`a(` is no pattern");
     let refused = read.refused("image-untrusted", &why.message);
     let refused = shown_error(&refused.expect("the configuration gives it a value")).concat();
-    let begin = "2:3-16 invalid parameters for `image-untrusted`: ";
+    let begin = "2:3-18 invalid parameters for `image-untrusted`: ";
     assert!(refused.starts_with(begin), "{refused}");
     assert!(read.refused("host-network", "").is_none());
 }

@@ -9,8 +9,8 @@ use serde_json::Value;
 
 use super::{check, write};
 
-#[test]
 #[needs_shared("corpus")]
+#[test]
 fn fixing_the_corpus_only_removes_findings() {
     let part = if cfg!(debug_assertions) {
         "corpus/kubernetes-examples/_archived/elasticsearch"

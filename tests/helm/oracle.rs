@@ -6,8 +6,8 @@ use seaworthy_testing::helm_cases::{cases, is_at_same_line, strings};
 use seaworthy_testing::{needs_shared, shared, shell};
 use serde_json::Value;
 
-#[test]
 #[needs_shared("helm")]
+#[test]
 fn render_prints_what_helm_template_prints() {
     let root = shared("helm");
     let mut wrong = Vec::new();

@@ -13,8 +13,8 @@ use super::editor::{Editor, program};
 use super::{project, write};
 
 /// `SEAWORTHY_EDIT_SECONDS=600` makes it a long run.
-#[test]
 #[needs_shared("corpus")]
+#[test]
 #[expect(clippy::print_stderr, reason = "shows how far a long run got")]
 fn random_edits_give_the_findings_of_a_fresh_run() {
     let seconds = std::env::var("SEAWORTHY_EDIT_SECONDS").map_or(0, |text| text.parse().unwrap());

@@ -9,8 +9,8 @@ use seaworthy_testing::{needs_program, needs_success};
 
 use super::{CHART, TEMPLATE, project};
 
-#[test]
 #[needs_success("nvim --clean -es +if!has('nvim-0.11')|cquit|endif +quit")]
+#[test]
 fn neovim_marks_a_template_and_fixes_it() {
     let chart = project(&CHART);
     let home = project(&[
@@ -37,9 +37,9 @@ fn neovim_marks_a_template_and_fixes_it() {
     assert_eq!(fixed, TEMPLATE.replace("8080", "\"8080\""));
 }
 
-#[test]
 #[needs_program("hx")]
 #[needs_success("script --version")]
+#[test]
 fn helix_shows_the_finding_under_the_cursor() {
     let (chart, home) = (
         project(&CHART),

@@ -23,8 +23,8 @@ const CHANGED: usize = if cfg!(debug_assertions) {
     100_000
 };
 
-#[test]
 #[needs_shared("corpus")]
+#[test]
 fn jsonschema_agrees() {
     let corpus = shared("corpus");
     let objects = objects(&corpus);

@@ -11,8 +11,8 @@ use crate::project;
 const KNOWN_V4: &str = "fromYaml-values-031 kube-version-017 kube-version-018 set-053 set-056 set-string-053 set-string-056 \
     chart-yaml-004 values-yaml-040";
 
-#[test]
 #[needs_shared("helm")]
+#[test]
 fn functions_give_what_helm_gives() {
     let root = shared("helm");
     let mut wrong = Vec::new();

@@ -76,8 +76,8 @@ fn the_last_layer_is_blamed_and_a_byte_order_mark_counts() {
 }
 
 /// The sampled field must change, and every other character that changes must blame the same place.
-#[test]
 #[needs_shared("helm")]
+#[test]
 fn changing_the_blamed_place_changes_the_field() {
     let (mut random, mut tried, mut steering, mut wrong) = (Random(26), 0, 0, Vec::new());
     for sample in samples() {
@@ -117,8 +117,8 @@ fn changing_the_blamed_place_changes_the_field() {
     assert!(tried >= 500 / stride(30) && steering * 4 < tried);
 }
 
-#[test]
 #[needs_shared("helm")]
+#[test]
 fn the_characters_of_a_value_lead_to_its_key() {
     let (mut random, mut all, mut traced) = (Random(62), 0, 0);
     for sample in samples() {
@@ -146,8 +146,8 @@ fn the_characters_of_a_value_lead_to_its_key() {
     assert!(all > 0 && traced * 100 >= all * 95);
 }
 
-#[test]
 #[needs_shared("helm")]
+#[test]
 fn renaming_an_unused_key_changes_nothing() {
     for sample in samples() {
         let unused = Chart::load(&sample.project, &sample.path)

@@ -170,8 +170,8 @@ fn origins(build: &Build, span: Span) -> Vec<Location> {
     origins.chain(first).map(|origin| origin.location).collect()
 }
 
-#[test]
 #[needs_shared("kustomize")]
+#[test]
 fn output_and_refusals_are_those_of_kustomize() {
     let shared = shared("kustomize");
     let files = Files {
@@ -219,8 +219,8 @@ fn mutate(text: &str, span: Span) -> Option<String> {
     Some([&text[..at], other, &text[at + 1..]].concat())
 }
 
-#[test]
 #[needs_shared("kustomize")]
+#[test]
 fn changing_the_blamed_text_changes_the_fields_that_blame_it() {
     let shared = shared("kustomize");
     let mut files = Files {

@@ -8,9 +8,9 @@ use seaworthy_base::files::Lines;
 use seaworthy_project::source::{Excludes, discover};
 use seaworthy_testing::{needs_program, needs_shared, shared};
 
-#[test]
 #[needs_shared("hostile")]
 #[needs_program("python3")]
+#[test]
 fn hostile_inputs_are_read_or_refused_with_a_reason() {
     let generator = shared("hostile/gen_hostile.py");
     let out = tempfile::tempdir().unwrap();

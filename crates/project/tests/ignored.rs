@@ -142,8 +142,8 @@ fn an_invalid_glob_is_reported() {
 }
 
 /// Patterns of every form that gitignore(5) has, against git itself.
-#[test]
 #[needs_program("git")]
+#[test]
 fn as_git_does() {
     let folders = [
         "", "a/", "a/b/", "a/b/a/", "b/", "b/build/", ".x/", "build/c/",

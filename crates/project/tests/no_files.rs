@@ -66,8 +66,8 @@ fn pipes_in_place_of_gitignore_and_chart_are_not_waited_for() {
     );
 }
 
-#[test]
 #[needs_file_permissions]
+#[test]
 fn denied_access_is_a_system_error() {
     let disk = Disk::new(&["secret/a.yaml", "b.yaml"]);
     fs::set_permissions(disk.path("secret"), PermissionsExt::from_mode(0o000)).unwrap();

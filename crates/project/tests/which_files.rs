@@ -105,10 +105,10 @@ fn relative_paths_as_written_without_a_leading_dot() {
     let (sources, folders) = discover(&[
         "./Cargo.toml",
         "Cargo.toml",
-        "src/../Cargo.lock",
+        "src/../Cargo.toml",
         ".//src/lib.rs",
     ]);
-    assert_eq!(sources, ["Cargo.toml", "src/../Cargo.lock", "src/lib.rs"]);
+    assert_eq!(sources, ["Cargo.toml", "src/../Cargo.toml", "src/lib.rs"]);
     assert_eq!(folders, [".", "src"]);
 }
 

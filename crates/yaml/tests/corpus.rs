@@ -87,8 +87,8 @@ fn difference(ours: &[Event], theirs: &[Event]) -> Option<String> {
     ))
 }
 
-#[test]
 #[needs_shared("corpus")]
+#[test]
 fn libyaml_reads_the_same() {
     let mut tree = Tree::default();
     let manifests = manifests();
@@ -140,8 +140,8 @@ fn without_names(events: &[Event]) -> Vec<Event> {
         .collect()
 }
 
-#[test]
 #[needs_shared("corpus")]
+#[test]
 fn granit_reads_the_same() {
     let mut tree = Tree::default();
     let manifests = manifests();
@@ -285,9 +285,9 @@ fn item_as_json(tree: &mut Tree, scalar: &str) -> Option<serde_json::Value> {
     })
 }
 
-#[test]
 #[needs_shared("corpus")]
 #[needs_success("env GOPROXY=off go -C crates/yaml/tests/oracle/go-yaml list -deps")]
+#[test]
 fn go_yaml_resolves_the_same() {
     let scalars = plain_scalars();
     let answer = ask_go(&scalars);
@@ -368,8 +368,8 @@ const DAMAGED: usize = if cfg!(debug_assertions) {
     200_000
 };
 
-#[test]
 #[needs_shared("corpus")]
+#[test]
 fn mutated_manifests_get_the_same_verdict() {
     let manifests: Vec<String> = manifests()
         .into_iter()

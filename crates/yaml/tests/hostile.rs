@@ -47,9 +47,9 @@ fn values(node: Node<'_>) -> u64 {
     }
 }
 
-#[test]
 #[needs_shared("hostile")]
 #[needs_program("python3")]
+#[test]
 fn all_cases() {
     let folder = tempfile::tempdir().unwrap();
     let out = folder.path().join("cases");

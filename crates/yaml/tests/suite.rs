@@ -187,8 +187,8 @@ fn reason(table: &'static [(&str, &[&str])], id: &str) -> Option<&'static str> {
         .map(|(reason, _)| *reason)
 }
 
-#[test]
 #[needs_shared("yaml-test-suite")]
+#[test]
 fn specification() {
     let cases = all_cases();
     let mut wrong = Vec::new();
@@ -256,8 +256,8 @@ const OTHER_WORDS: &[(&str, &[&str])] = &[
     ),
 ];
 
-#[test]
 #[needs_shared("yaml-test-suite")]
+#[test]
 fn kubernetes() {
     let cases = all_cases();
     let verdicts: HashMap<&str, &str> = GO_YAML

@@ -57,8 +57,12 @@ pub fn needs_file_permissions(_: TokenStream, test: TokenStream) -> TokenStream 
 fn ignored_unless(exists: bool, need: &str, variable: &str, test: TokenStream) -> TokenStream {
     // `option_env!` tells Cargo that the result depends on the variable.
     let mut prefix = format!("const _: Option<&str> = option_env!({variable:?});");
-    let is_ignored = test.to_string().replace(' ', "").contains("#[ignore");
-    if !exists && !is_ignored {
+    let written = test.to_string().replace(' ', "");
+    assert!(
+        written.contains("#[test]"),
+        "put this attribute above `#[test]`"
+    );
+    if !exists && !written.contains("#[ignore") {
         prefix += &format!("#[ignore = {:?}]", format!("needs {need}"));
     }
     let prefix: TokenStream = prefix.parse().expect("the prefix is valid Rust");

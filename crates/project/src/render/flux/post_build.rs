@@ -18,7 +18,7 @@ const MAX_SUGGESTIONS: usize = 100;
 const ESCAPE: &str = "write `$${` to keep the text, or annotate the object with `kustomize.toolkit.fluxcd.io/substitute: disabled`";
 
 #[derive(Default)]
-struct Variables {
+struct Substitutions {
     /// `None` for a value that is secret or encrypted.
     values: BTreeMap<String, Option<String>>,
     /// Whether the cluster might define more.
@@ -35,7 +35,7 @@ pub(super) fn substitute(
     let Some(post_build) = spec.get("postBuild") else {
         return Ok(());
     };
-    let mut variables = Variables::load(job, post_build)?;
+    let mut variables = Substitutions::load(job, post_build)?;
     // A variable in an inline patch is first replaced by the parent Kustomization, whose values can be secret.
     let mut patches = spec.items_of("patches").iter();
     variables.is_open |=
@@ -69,7 +69,7 @@ pub(super) fn substitute(
     Ok(())
 }
 
-impl Variables {
+impl Substitutions {
     fn load(job: &mut Job<'_>, post_build: &Value) -> JobResult<Self> {
         let mut variables = Self {
             is_open: job.inputs.is_detached,
