@@ -31,7 +31,7 @@ impl RuleScope {
             file.when.as_ref(),
             &file.unless,
         )?;
-        scope.from_versions(file.kubernetes.as_deref())
+        scope.with_versions(file.kubernetes.as_deref())
     }
 
     pub(super) fn from_case(case: &Case) -> Result<Self, RuleError> {
@@ -42,7 +42,7 @@ impl RuleScope {
             case.when.as_ref(),
             &case.unless,
         )?;
-        scope.from_versions(case.kubernetes.as_deref())
+        scope.with_versions(case.kubernetes.as_deref())
     }
 
     fn new(
@@ -69,7 +69,7 @@ impl RuleScope {
         })
     }
 
-    fn from_versions(self, bounds: Option<&str>) -> Result<Self, RuleError> {
+    fn with_versions(self, bounds: Option<&str>) -> Result<Self, RuleError> {
         let kubernetes = bounds.map(str::parse).transpose();
         let kubernetes = kubernetes.map_err(|why| RuleError::at("/kubernetes", why))?;
         Ok(Self { kubernetes, ..self })

@@ -16,6 +16,7 @@ mod error;
 mod files;
 mod glob;
 mod instance;
+mod metadata;
 mod objects;
 mod output;
 mod remote;

@@ -21,7 +21,7 @@ pub struct RemoteChart {
 }
 
 impl RemoteChart {
-    /// The path of the latest matching download: an archive or an unpacked chart, in the repository's directory or directly in [`CHART_CACHE`].
+    /// The path of the latest matching download: an archive or an unpacked chart, in the repository's directory or directly in `.seaworthy/charts`.
     pub fn find(&self, files: &dyn ProjectFiles) -> Option<String> {
         [self.directory(), CHART_CACHE.to_owned()]
             .iter()

@@ -232,7 +232,7 @@ impl Job<'_> {
             random,
             undecided,
             ..
-        } = render_chart(&chart, release, self.budget);
+        } = render_chart(chart, release, self.budget);
         self.budget.spend(0)?;
         for file in output.files.iter().filter(|file| file.contains(".tgz/")) {
             self.rendering.archived.insert(

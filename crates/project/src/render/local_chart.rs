@@ -254,7 +254,7 @@ impl Renderer<'_> {
             random,
             undecided,
             ..
-        } = super::chart::render_chart(&chart, &release, budget);
+        } = super::chart::render_chart(chart, &release, budget);
         // Only files that play a part are kept. Others, such as those in `crds/`, are checked as they are written.
         let templates = paths::below(variant.directory, "templates") + "/";
         let own: Vec<_> = output
