@@ -105,11 +105,14 @@ fn relative_paths_as_written_without_a_leading_dot() {
     let (sources, folders) = discover(&[
         "./Cargo.toml",
         "Cargo.toml",
-        "src/../Cargo.toml",
+        "src/../src/render/mod.rs",
         ".//src/lib.rs",
     ]);
-    assert_eq!(sources, ["Cargo.toml", "src/../Cargo.toml", "src/lib.rs"]);
-    assert_eq!(folders, [".", "src"]);
+    assert_eq!(
+        sources,
+        ["Cargo.toml", "src/../src/render/mod.rs", "src/lib.rs"]
+    );
+    assert_eq!(folders, [".", "src", "src/../src/render"]);
 }
 
 #[test]
