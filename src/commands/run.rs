@@ -193,7 +193,9 @@ pub(super) fn nothing_linted(options: &Options, discovery: &Discovery, report: &
     terminal::print_stderr(message);
     // A hook passes every changed file, whatever it contains.
     let are_hook_files = is_hook() && options.paths.iter().all(|path| path.is_file());
-    if unread.is_none() && (options.is_default_path || are_hook_files) {
+    // A gap must not stop every commit.
+    let is_about_change = options.since.is_some() || is_hook();
+    if (unread.is_none() || is_about_change) && (options.is_default_path || are_hook_files) {
         CLEAN
     } else {
         FOUND
