@@ -93,6 +93,10 @@ fn report(context: &DocumentContext, root: Node) -> Option<()> {
 
 /// Whether the document is meant for a cluster, by its own fields or by the other documents of its file.
 fn is_manifest(context: &DocumentContext) -> bool {
+    // Helm sends every document that a template prints to the cluster.
+    if context.rendered.binary_search(&context.source).is_ok() {
+        return true;
+    }
     let root = context.node;
     let mut keys = root.entries().filter_map(Node::key_text);
     let has_only_fields = keys.all(|key| FIELDS.contains(&&*key.to_ascii_lowercase()));

@@ -7,7 +7,7 @@ docs: |
   `no matches for kind`. Many tools silently skip such a file, so the rest of it is never checked.
 
   A document counts as a manifest if one of the two fields has a known Kubernetes value and `metadata` has `name` or
-  `generateName`.
+  `generateName`. Every document that a chart renders counts as one.
 links:
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/#required-fields
 
