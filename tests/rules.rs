@@ -88,6 +88,7 @@ const OWN: &[(&str, &str)] = &[
         "resources-missing",
         "it combines three rules of the catalogue",
     ),
+    ("chart-template-doubtful", "no other linter has it"),
     ("chart-value-unused", "no other linter has it"),
     ("build-failed", "others do not build"),
     (

@@ -7,7 +7,8 @@ docs: |
   Helm accepts any key in a values file. If no template reads the key, the setting silently does nothing and the default stays in
   effect. This happens after a typo, after wrong indentation, and when a new version of the chart renames a key.
 
-  Rename or remove the key. If it is your chart, the mistake can also be in the template.
+  Rename or remove the key. If it is your chart, the mistake can also be in the template. It might read the
+  same name at another level, where the values do not define it.
 
   The rule follows every branch of every template, including those that the current values disable. It does not report keys below
   a value that is passed on whole, as with `toYaml`.
@@ -17,6 +18,8 @@ links:
 cases:
   misspelled:
     help: use the same key in the values and in the template
+  dotted:
+    help: nest the keys, with one level for each part
   unread:
     severity: info
     help: remove the key, or read it in a template
@@ -55,6 +58,39 @@ examples:
             level: {{ .Values.server.log.level }}
         values.yaml: |
           server: {log: {level: info}}
+    - path: values.yaml
+      text: |
+        server:
+          name: web
+          zone: north
+        # ^^^^ `server.zone` has no effect; did you mean `zone`?
+        cache:
+          size: 1
+          region: north
+        # ^^^^^^ info: no template of chart `web` reads `cache.region`
+      files:
+        Chart.yaml: |
+          {apiVersion: v2, name: web, version: 1.0.0}
+        templates/web.yaml: |
+          apiVersion: v1
+          kind: ConfigMap
+          metadata: {name: "{{ .Values.server.name }}"}
+          data:
+            zone: "{{ .Values.zone }}"
+          #           ------------ read here, but not defined
+            cache: "{{ .Values.cache.size }} {{ .Values.server.region }}"
+    - path: ci/debug-values.yaml
+      text: |
+        image:
+          pull.policy: Always
+        # ^^^^^^^^^^^ `image.pull.policy` has no effect, because a key with dots is not a path
+      files:
+        Chart.yaml: |
+          {apiVersion: v2, name: web, version: 1.0.0}
+        templates/web.yaml: |
+          # {{ .Values.image.pull.policy }}
+        values.yaml: |
+          image: {pull: {policy: Never}}
   good:
     - path: values.yaml
       text: |

@@ -20,8 +20,13 @@ pub(super) fn violations(linter: &Linter<'_>, map: &SourceMap<'_>) -> Vec<RuleVi
             error.rule == seaworthy_project::render::RENDER_FAILED
                 || !is_at_placeholder(text, error)
         });
+        // The branches of a copied chart that nothing reaches are the concern of its authors.
+        let is_relevant = |problem: &&RenderProblem| {
+            let mut unreached = rendering.chart.iter().flat_map(|chart| &chart.unreached);
+            !unreached.any(|at| *at == problem.location) || !text.is_vendored(problem.location)
+        };
         error
-            .chain(&rendering.warnings)
+            .chain(rendering.warnings.iter().filter(is_relevant))
             .filter_map(|diagnostic| violation(linter, text, diagnostic))
             .collect::<Vec<_>>()
     };

@@ -287,6 +287,12 @@ impl MappedText<'_> {
         depth(location) > own.or(Some(0)) || self.dependency_entry(location).is_some()
     }
 
+    /// Whether a location of the rendering is in a file that was copied from elsewhere.
+    pub(super) fn is_vendored(&self, location: Location) -> bool {
+        let input = &self.inputs[self.locate(location).source.0 as usize];
+        input.purpose.purpose == seaworthy_base::finding::Purpose::Vendored
+    }
+
     /// The entry in `Chart.yaml` of the dependency that contains a location.
     pub(super) fn dependency_entry(&self, location: Location) -> Option<Location> {
         let (path, chart) = (self.path(location)?, self.rendering.chart.as_ref()?);

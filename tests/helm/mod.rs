@@ -1,5 +1,6 @@
 //! `check` and `charts` in projects with charts.
 
+mod mistakes;
 mod oracle;
 
 use std::fs;

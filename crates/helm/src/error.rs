@@ -1,6 +1,7 @@
 //! Why a chart does not render.
 
 use seaworthy_base::budget::OverBudget;
+use seaworthy_base::value::placeholder::might_be_marker;
 
 use super::FileSpan;
 use super::template::{ExecError, GoData, GoValue, SourceRole, SyntaxError, TextSource};
@@ -13,6 +14,8 @@ pub(super) const OVER_LIMIT: &str = "rendering exceeds the limits for time and m
 pub struct Error {
     /// The step that failed.
     pub kind: ErrorKind,
+    /// What went wrong in that step.
+    pub cause: ErrorCause,
     /// The problem, without positions.
     pub message: String,
     /// The location to edit; `None` if the cause is not in a file.
@@ -51,6 +54,25 @@ pub enum ErrorKind {
     LfsPointer,
 }
 
+/// The causes of an [`Error`] that decide who has to act, and how.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ErrorCause {
+    /// Any other, or one that is not known.
+    Other,
+    /// The schema demands a value that is missing, empty or a placeholder.
+    ValueUnset,
+    /// The schema of a subchart does not allow `global`, which Helm always adds.
+    GlobalForbidden,
+    /// A template is wrong, whatever the values are.
+    Template,
+    /// No chart defines the template that is included.
+    UndefinedTemplate,
+    /// This built-in object is read from `.` inside `range` or `with`.
+    NotRoot(&'static str),
+    /// A helper reads this built-in object, but its argument is not the root context.
+    RootNotPassed(&'static str),
+}
+
 impl From<OverBudget> for Error {
     fn from(_: OverBudget) -> Self {
         Self::new(ErrorKind::Limit, OVER_LIMIT, None)
@@ -61,13 +83,27 @@ impl Error {
     /// Whether a value that is not set can be the cause.
     #[must_use]
     pub fn may_need_values(&self) -> bool {
-        match self.kind {
-            ErrorKind::Execution => {
-                !self.message.ends_with("not defined") && !self.message.ends_with("without end")
-            }
-            ErrorKind::Output => !self.message.contains("indented"),
-            _ => false,
-        }
+        matches!(self.kind, ErrorKind::Execution | ErrorKind::Output)
+            && self.cause == ErrorCause::Other
+    }
+
+    /// The error of an expression that fails whenever it runs.
+    pub(super) fn certain(cause: ErrorCause, message: String, place: FileSpan) -> Self {
+        Self::new(ErrorKind::Execution, message, Some(place)).because(cause)
+    }
+
+    pub(super) fn because(self, cause: ErrorCause) -> Self {
+        Self { cause, ..self }
+    }
+
+    /// The message for [`ErrorCause::NotRoot`].
+    pub(super) fn not_root(object: &str) -> String {
+        format!("`.{object}` does not exist here, because `.` is not the root context")
+    }
+
+    /// The message for [`ErrorCause::UndefinedTemplate`].
+    pub(super) fn undefined(name: &str) -> String {
+        format!("template `{name}` is not defined")
     }
 
     pub(super) fn new(
@@ -78,6 +114,7 @@ impl Error {
         let message = message.into();
         Self {
             kind,
+            cause: ErrorCause::Other,
             helm_text: message.as_str().into(),
             message,
             place,
@@ -132,13 +169,28 @@ impl Error {
             ),
             _ => (path, problem.to_owned()),
         };
+        // A rule for a mapping or a list, such as `oneOf`, can ask for more entries.
+        let is_unset = match value.data {
+            _ if problem == "is required" => true,
+            _ if problem == "is not allowed" => false,
+            GoData::Nil => true,
+            GoData::Str(text) => text.text.is_empty() || might_be_marker(text.text),
+            _ if problem.starts_with("is not of type ") => false,
+            GoData::Map(_) | GoData::List(_) => true,
+            _ => !value.is_true(),
+        };
+        let cause = match path {
+            _ if is_unset => ErrorCause::ValueUnset,
+            [key] if key == "global" && problem == "is not allowed" => ErrorCause::GlobalForbidden,
+            _ => ErrorCause::Other,
+        };
         let pointer: String = at.iter().flat_map(|key| ["/", key.as_str()]).collect();
         let subject = if path.is_empty() {
             "the values document".to_owned()
         } else {
             format!("value `{}`", path.join("."))
         };
-        Self::new(ErrorKind::Schema, format!("{subject} {problem}"), place).with_helm_wording(format!(
+        Self::new(ErrorKind::Schema, format!("{subject} {problem}"), place).because(cause).with_helm_wording(format!(
             "values don't meet the specifications of the schema(s) in the following chart(s):\n{chart}:\n- at '{pointer}': {words}"
         ))
     }
@@ -191,6 +243,7 @@ impl Error {
             plain(failure).unwrap_or_else(|| failure.message.clone()),
             places.next(),
         )
+        .because(failure.cause)
         .with_helm_wording(prefix + &failure.message);
         let value = locate(failure.value).filter(|_| failure.value.role == SourceRole::Value);
         error
@@ -207,6 +260,13 @@ impl Error {
 /// Plain words for the most common of Go's messages.
 fn plain(failure: &ExecError) -> Option<String> {
     let message = Some(&failure.message).filter(|_| failure.kind == ErrorKind::Execution)?;
+    match failure.cause {
+        ErrorCause::NotRoot(object) | ErrorCause::RootNotPassed(object) => {
+            return Some(Error::not_root(object));
+        }
+        ErrorCause::UndefinedTemplate => return Some(Error::undefined(message.split('"').nth(1)?)),
+        _ => {}
+    }
     if let Some(field) = message.strip_prefix("nil pointer evaluating interface {}.") {
         let expression = failure
             .trace
@@ -220,12 +280,6 @@ fn plain(failure: &ExecError) -> Option<String> {
         return Some(format!(
             "`{}` is not set, so it has no field `{field}`",
             parent.unwrap_or(".")
-        ));
-    }
-    if message.contains(": no template ") {
-        return Some(format!(
-            "template `{}` is not defined",
-            message.split('"').nth(1)?
         ));
     }
     let (_, types) = message.split_once(" value; expected ")?;

@@ -15,8 +15,10 @@ mod context;
 mod error;
 mod files;
 mod glob;
+mod holes;
 mod instance;
 mod metadata;
+mod mistakes;
 mod objects;
 mod output;
 mod remote;
@@ -31,7 +33,8 @@ use std::sync::Arc;
 use seaworthy_base::span::{RenderedText, Span};
 
 pub use chart::{Chart, MissingDependency};
-pub use error::{Error, ErrorKind};
+pub use error::{Error, ErrorCause, ErrorKind};
+pub use mistakes::{TemplateMistake, TemplateMistakeKind, TemplateReview};
 pub use remote::{RemoteChart, shell_quoted};
 pub use render::expand;
 pub use set::SetKind;
@@ -125,6 +128,8 @@ pub struct ChartOutput {
     pub incomplete: Vec<Arc<str>>,
     /// The calls whose random or dated result is in the output.
     pub random: Vec<RandomValue>,
+    /// The mappings and large numbers that the output has in Go's notation.
+    pub misprinted: Vec<TemplateMistake>,
     /// For each template, the first expression in which `lookup`, the time, a random value or a variable decides the output.
     pub undecided: Vec<FileSpan>,
 }

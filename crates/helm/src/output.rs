@@ -1,5 +1,6 @@
 //! From the text of each template to Helm's output: splits it into documents, sorts them, and records their origins.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use seaworthy_base::span::{Location, Origin, OriginId, OriginRole, Origins, SourceId, Span};
@@ -7,9 +8,11 @@ use seaworthy_yaml::{Kind, Node, Syntax, Tree};
 
 use super::context::Context;
 use super::glob::FileGlob;
+use super::holes::IncompleteOutput;
+use super::mistakes::PrintedMistakes;
 use super::render::MAX_ERRORS;
 use super::template::{CallFrame, SourceRole, TextBuilder, TextSource, yaml_error};
-use super::{ChartOutput, Error, ErrorKind, RandomValue};
+use super::{ChartOutput, Error, ErrorCause, ErrorKind, RandomValue};
 
 /// Helm's `InstallOrder`. Helm 3 lacks the last two.
 const INSTALL_ORDER: &str = "PriorityClass Namespace NetworkPolicy ResourceQuota LimitRange PodSecurityPolicy PodDisruptionBudget \
@@ -23,7 +26,8 @@ const HOOKS: &str = "pre-install post-install pre-delete post-delete pre-upgrade
 pub(super) struct RenderedFile<'a> {
     pub name: &'a str,
     text: TextBuilder,
-    is_incomplete: bool,
+    /// If the output lacks something: the offsets in the template of the actions that would print it.
+    holes: Option<BTreeSet<u32>>,
     has_lookup: bool,
 }
 
@@ -31,10 +35,10 @@ impl<'a> RenderedFile<'a> {
     pub(super) fn new(
         name: &'a str,
         mut text: TextBuilder,
-        is_incomplete: bool,
+        holes: Option<BTreeSet<u32>>,
         has_lookup: bool,
     ) -> Self {
-        if is_incomplete {
+        if holes.is_some() {
             // A placeholder on a line of its own represents a whole block, and would not be valid YAML.
             let all = text.as_text();
             let lines = all
@@ -53,7 +57,7 @@ impl<'a> RenderedFile<'a> {
         Self {
             name,
             text,
-            is_incomplete,
+            holes,
             has_lookup,
         }
     }
@@ -79,7 +83,7 @@ pub(super) fn write(
         text.push(&context.content(*file));
         context
             .spend(text.text.len() / 2)
-            .map(|()| RenderedFile::new(name, text, false, false))
+            .map(|()| RenderedFile::new(name, text, None, false))
     });
     let crds = crds.collect::<Result<Vec<_>, _>>()?;
     let mut documents: Vec<_> = crds
@@ -116,7 +120,10 @@ pub(super) fn write(
             ));
         }
     }
-    let mut out = TextBuilder::default();
+    let (mut out, mut misprinted) = (
+        TextBuilder::default(),
+        PrintedMistakes::new(context, frames),
+    );
     // Helm trims the text of all manifests and adds one line break, even if the text is empty. The hooks follow it.
     let last_manifest = documents.iter().rfind(|document| document.hooks.is_empty());
     if last_manifest.is_none() && release.show_only.is_empty() {
@@ -127,7 +134,7 @@ pub(super) fn write(
         if last_manifest.is_some_and(|last| std::ptr::eq(last, document)) {
             range.end = range.start + file.text.text[range.clone()].trim_end().len();
         }
-        let first_segment = out.segments.len();
+        let (first_segment, start) = (out.segments.len(), out.text.len());
         out.push_str(&format!("---\n# Source: {}\n", file.name));
         out.push_range(&file.text.as_text(), range);
         out.push_str(if release.show_only.is_empty() || context.is_v3() {
@@ -135,6 +142,7 @@ pub(super) fn write(
         } else {
             "\n\n"
         });
+        misprinted.search(&out, first_segment, start);
 
         // Hooks are created again on every run anyway.
         let random = out.segments[first_segment..].iter().filter(|segment| {
@@ -148,6 +156,7 @@ pub(super) fn write(
         }));
     }
     context.spend(if out.is_full() { usize::MAX } else { 0 })?;
+    rendering.misprinted = misprinted.found;
     record_origins(&out, frames, rendering);
     rendering.output.text = out.text;
     Ok(())
@@ -171,7 +180,8 @@ fn sorted_documents<'f>(
                     kind,
                     hooks,
                 }),
-                Err(_) if file.is_incomplete || errors.len() >= MAX_ERRORS => {}
+                Err(_) if errors.len() >= MAX_ERRORS => {}
+                Err(problem) if !problem.is_certain(context, file, range.clone(), frames) => {}
                 Err(problem) => errors.push(problem.locate(context, file, range.start, frames)),
             }
         }
@@ -293,6 +303,25 @@ fn read_head(tree: &mut Tree, text: &str) -> Result<(String, Vec<String>), Docum
 }
 
 impl DocumentError {
+    /// Whether it does not depend on what the file lacks. `document` is a range of the file's output.
+    fn is_certain(
+        &self,
+        context: &Context<'_>,
+        file: &RenderedFile<'_>,
+        document: Range<usize>,
+        frames: &[CallFrame],
+    ) -> bool {
+        file.holes.as_ref().is_none_or(|holes| {
+            let output = IncompleteOutput {
+                context,
+                frames,
+                text: file.text.as_text(),
+                holes,
+            };
+            output.is_broken_at(document.clone(), document.start + self.span.start as usize)
+        })
+    }
+
     /// `offset` is where the document starts in the file's output.
     fn locate(
         self,
@@ -357,12 +386,13 @@ impl DocumentError {
         });
         let is_inside_block = own == before
             && segment_at(previous).is_some_and(|segment| Some(segment.source) == own);
-        let mut message = self.message;
+        let (mut message, mut cause) = (self.message, ErrorCause::Other);
         if let Some(indent) = own
             .or(before)
             .filter(|_| is_about_structure && !is_inside_block)
         {
             sources.insert(0, (indent, ""));
+            cause = ErrorCause::Template;
             message = message.replace(
                 "the output is not valid YAML",
                 "the indented output is not valid YAML",
@@ -377,7 +407,7 @@ impl DocumentError {
             places.next().map(|(place, _)| place),
         );
         error.related.extend(places);
-        error.with_helm_wording(format!(
+        error.because(cause).with_helm_wording(format!(
             "YAML parse error on {}: {}",
             file.name, self.helm_text
         ))

@@ -18,7 +18,7 @@ use super::template::{
     self, Dialect, Executor, GoMap, GoMapEntry, GoValue, Heap, MapKind, ParsedTemplate, TextSource,
     TracedText, WrittenValue,
 };
-use super::{Chart, ChartOutput, Error, ErrorKind, Release};
+use super::{Chart, ChartOutput, Error, ErrorCause, ErrorKind, Release};
 
 /// Enough for the deepest nesting that the engine allows, even without optimization. Only the part in use takes memory.
 const STACK_BYTES: usize = 64 << 20;
@@ -184,9 +184,9 @@ impl<'a> RenderRun<'_, 'a> {
                         .locate(source)
                         .unwrap_or_else(|| file.at(Span::default()))
                 };
-                self.rendering
-                    .undecided
-                    .extend(engine.undecided.take().map(place));
+                // A file that lacks something is a gap already.
+                let undecided = engine.undecided.take().filter(|_| engine.unknowns == 0);
+                self.rendering.undecided.extend(undecided.map(place));
             }
         }
         context.spend(0)?;
@@ -286,14 +286,13 @@ impl<'a> RenderRun<'_, 'a> {
             };
             affected.into_iter().for_each(mark_incomplete);
         }
-        // The schema can require defaults of a dependency that is missing.
-        if !context.release.skip_schema_validation && self.rendering.output.gaps.len() == gaps {
-            self.check_schema(instance, values);
+        if !context.release.skip_schema_validation {
+            self.check_schema(instance, values, self.rendering.output.gaps.len() > gaps);
         }
         Ok(root.into())
     }
 
-    fn check_schema(&mut self, instance: &Instance<'a>, values: &'a GoMap<'a>) {
+    fn check_schema(&mut self, instance: &Instance<'a>, values: &'a GoMap<'a>, has_gap: bool) {
         let (context, package) = (self.context, instance.package);
         let Some(file) = package
             .schema_file
@@ -330,14 +329,23 @@ impl<'a> RenderRun<'_, 'a> {
                 };
                 (value, source) = (next, next.source);
             }
-            let error = Error::from_schema(
+            let mut error = Error::from_schema(
                 instance.name,
                 &path,
                 &problem,
                 value,
                 context.locate(source),
             );
-            self.rendering.errors.push(error);
+            if error.cause == ErrorCause::GlobalForbidden
+                && !std::ptr::eq(package, &context.chart.root)
+            {
+                let written = WrittenValue::parse(&file.text, Syntax::Json).unwrap_or_default();
+                error.place = Some(file.at(written.span_at("additionalProperties")));
+            }
+            // The schema can require defaults of a dependency that is missing.
+            if !has_gap || error.cause != ErrorCause::ValueUnset {
+                self.rendering.errors.push(error);
+            }
         }
     }
 
@@ -400,7 +408,7 @@ impl<'a> RenderRun<'_, 'a> {
                     return Ok(Some(RenderedFile::new(
                         name,
                         text,
-                        engine.unknowns > 0,
+                        (engine.unknowns > 0).then(|| std::mem::take(&mut engine.holes)),
                         engine.effects.has_lookup.get(),
                     )));
                 }
@@ -410,13 +418,14 @@ impl<'a> RenderRun<'_, 'a> {
             if kind == ErrorKind::Limit {
                 return Err(error);
             }
-            if engine.effects.has_lookup.get()
+            let is_certain = !skips_required && engine.is_failure_certain();
+            if engine.effects.has_lookup.get() && !is_certain
                 || kind == ErrorKind::Required && engine.effects.lacks_api.get()
             {
                 error.kind = ErrorKind::NeedsCluster;
             }
             // A placeholder can cause errors that the real text would not.
-            if engine.unknowns == 0
+            if (engine.unknowns == 0 || is_certain)
                 && !self
                     .rendering
                     .errors

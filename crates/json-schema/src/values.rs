@@ -78,6 +78,9 @@ impl ValuesSchema {
                 ValidationErrorKind::AdditionalProperties { unexpected } => {
                     violations.extend(unexpected.iter().map(|key| below(key, "is not allowed")))
                 }
+                ValidationErrorKind::FalseSchema => {
+                    violations.push((path, "is not allowed".to_owned()))
+                }
                 _ => violations.push((path, error.masked_with("").to_string().trim().to_owned())),
             }
         }

@@ -8,7 +8,7 @@ use super::scope::{Executed, RunningTemplate};
 use super::syntax::{Operand, OperandBase, Pipeline};
 use super::value::{GoData, GoValue, ListKind, MapKind};
 use super::variation::{self, Variation};
-use crate::ErrorKind;
+use crate::{ErrorCause, ErrorKind};
 
 /// The steps of calling a function, without those of its arguments and its work.
 const CALL_STEPS: usize = 4;
@@ -170,6 +170,7 @@ impl<'a> Executor<'a> {
             command.head.span,
             TemplateCommand::bare(command.head, command.dot),
         );
+        let base = value;
         let mut names = command
             .head
             .fields(scope.unit.text.text)
@@ -220,7 +221,7 @@ impl<'a> Executor<'a> {
             value = found.map_err(|message| {
                 let mut failure = scope.fail(span, message);
                 failure.value = value.source;
-                failure
+                failure.because(scope.wrong_context(command.head, base))
             })?;
         }
         Ok(value)
@@ -235,9 +236,11 @@ impl<'a> Executor<'a> {
         command: &TemplateCommand<'_, 'a>,
     ) -> Executed<GoValue<'a>> {
         let (name, span) = (function.name, command.span());
-        function
-            .check_count(command.count())
-            .map_err(|message| scope.fail(command.head.span, message))?;
+        function.check_count(command.count()).map_err(|message| {
+            scope
+                .fail(command.head.span, message)
+                .because(ErrorCause::Template)
+        })?;
         if matches!(name, "and" | "or") {
             return self.short_circuit(scope, name == "or", command);
         }
@@ -262,6 +265,7 @@ impl<'a> Executor<'a> {
         }
         self.check_limits(scope, span)?;
         if matches!(name, "include" | "tpl") && args[0].varies() {
+            self.guesses += 1;
             self.undecided_at(scope, span);
         }
         match name {
@@ -295,6 +299,7 @@ impl<'a> Executor<'a> {
                 .take(if name == "set" { 1 } else { usize::MAX })
                 .any(GoValue::varies)
             {
+                self.guesses += 1;
                 self.undecided_at(scope, span);
             }
         }
@@ -332,7 +337,10 @@ impl<'a> Executor<'a> {
     ) -> Executed<GoValue<'a>> {
         let mut value = GoValue::default();
         for (index, operand) in command.arguments.iter().enumerate() {
-            value = self.command(scope, &TemplateCommand::bare(operand, command.dot))?;
+            let is_guess = self.heap.variation.get() != Variation::None;
+            value = self
+                .command(scope, &TemplateCommand::bare(operand, command.dot))
+                .inspect_err(|_| self.guesses += usize::from(is_guess))?;
             if value.varies() && index + 1 < command.count() {
                 self.heap.vary(Variation::Any);
                 // A later operand can change a map.

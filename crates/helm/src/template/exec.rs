@@ -1,5 +1,6 @@
 //! Executes templates: text, control structures, `include` and `tpl`.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -15,7 +16,7 @@ use super::syntax::{Branch, Pipeline, Template, TemplateNode};
 use super::text::{SourceRole, TextBuilder, TextSource, TracedText, to_bytes};
 use super::value::{GoData, GoValue};
 use super::variation::{Variation, are_blank};
-use crate::ErrorKind;
+use crate::{ErrorCause, ErrorKind};
 
 /// Upper limit for nested blocks, pipelines and calls together. Helm allows 1,000 nested includes.
 const MAX_DEPTH: usize = 5000;
@@ -54,6 +55,10 @@ pub(crate) struct Executor<'a> {
     pub has_variables: bool,
     /// The first expression whose outcome might differ in a real installation, and change more than characters.
     pub undecided: Option<TextSource>,
+    /// The offsets of all such expressions in the file that is executed.
+    pub holes: BTreeSet<u32>,
+    /// How many of those decisions matter for what is executed now.
+    pub(super) guesses: usize,
     /// How often a map was changed.
     pub(super) mutations: usize,
     pub(super) heap: &'a Heap,
@@ -80,6 +85,8 @@ impl<'a> Executor<'a> {
             unknowns: 0,
             has_variables: false,
             undecided: None,
+            holes: BTreeSet::new(),
+            guesses: 0,
             mutations: 0,
             heap,
             dialect,
@@ -117,7 +124,9 @@ impl<'a> Executor<'a> {
 
     /// Executes a unit that was added.
     pub(crate) fn execute(&mut self, name: &str, dot: GoValue<'a>) -> Executed<TextBuilder> {
-        self.depth = 0;
+        (self.depth, self.guesses) = (0, 0);
+        self.holes.clear();
+        self.heap.variation.take();
         let out = self.run(name, dot, 0)?;
         Ok(if self.dialect == Dialect::ArgoCd {
             out
@@ -166,7 +175,8 @@ impl<'a> Executor<'a> {
 
     pub(super) fn check_limits(&self, scope: &RunningTemplate<'_, 'a>, span: Span) -> Executed<()> {
         if self.depth > MAX_DEPTH {
-            return Err(scope.fail(span, "templates include each other without end"));
+            let failure = scope.fail(span, "templates include each other without end");
+            return Err(failure.because(ErrorCause::Template));
         }
         if self.heap.spend(1) {
             return Ok(());
@@ -190,7 +200,8 @@ impl<'a> Executor<'a> {
                 _ if self.has_missing_templates => Ok(self.unknown(scope.source(span))),
                 "" => Err(scope.fail(span, format!("template {name:?} not defined"))),
                 _ => Err(scope.fail(span, format!("error calling include: template: no template {name:?} associated with template \"gotpl\""))),
-            };
+            }
+            .map_err(|failure| failure.because(ErrorCause::UndefinedTemplate));
         }
         self.check_limits(scope, span)?;
         let (frame, unknowns) = (self.frame(scope, span), self.unknowns);
@@ -232,7 +243,11 @@ impl<'a> Executor<'a> {
                 ),
             );
             failure.value = text.source_of(error.opened.unwrap_or(error.span).range());
-            failure
+            // Text without a source can be what `printf` made of a missing value.
+            match failure.value.role {
+                SourceRole::None => failure,
+                _ => failure.because(ErrorCause::Template),
+            }
         };
         let template = Arc::new(parse(text.text).map_err(invalid)?);
         // Its definitions are visible only inside it.
@@ -287,6 +302,7 @@ impl<'a> Executor<'a> {
                         && are_blank(&branch.otherwise, scope)
                         && are_blank(&nodes[index + 1..], scope);
                     let mutations = self.mutations;
+                    self.guesses += usize::from(value.varies());
                     flow = match node {
                         _ if value.is_unknown() => {
                             self.unknowns += 1;
@@ -300,6 +316,9 @@ impl<'a> Executor<'a> {
                     if value.varies() && !(is_whole_file && self.mutations == mutations) {
                         self.undecided_at(scope, branch.pipeline.span);
                     }
+                    if value.varies() {
+                        self.end_guess(branch, mutations);
+                    }
                     scope.variables.truncate(outer);
                 }
                 TemplateNode::Template {
@@ -307,6 +326,7 @@ impl<'a> Executor<'a> {
                     name,
                     argument,
                 } => {
+                    let unknowns = self.unknowns;
                     let argument = argument
                         .as_ref()
                         .map(|argument| self.pipeline(scope, argument, dot))
@@ -315,6 +335,10 @@ impl<'a> Executor<'a> {
                         .include(scope, *span, "", name, argument.unwrap_or_default())?
                         .as_text()
                         .unwrap_or_default();
+                    if self.unknowns > unknowns {
+                        self.note_unknown(scope, None, out);
+                        self.undecided_at(scope, *span);
+                    }
                     self.write(out, text.text, &text, 0, scope.frame);
                 }
                 TemplateNode::Break => flow = Flow::Break,
@@ -352,7 +376,11 @@ impl<'a> Executor<'a> {
         dot: GoValue<'a>,
         out: &mut TextBuilder,
     ) -> Executed<()> {
+        let unknowns = self.unknowns;
         let value = self.pipeline(scope, pipeline, dot)?;
+        if self.unknowns > unknowns {
+            self.note_unknown(scope, Some(pipeline), out);
+        }
         let outer = self.heap.variation.take();
         if pipeline.variables.is_empty() && self.heap.spend_walk(value, 0) {
             if self.heap.variation.get() == Variation::Any {

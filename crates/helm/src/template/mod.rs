@@ -3,6 +3,7 @@
 //! Error messages use Go's wording, because that is what users search for.
 
 mod call;
+mod certainty;
 mod exec;
 mod format;
 mod functions;
@@ -23,9 +24,10 @@ pub(super) use functions::{Dialect, Function};
 pub(super) use heap::Heap;
 pub(super) use json::to_serde;
 pub(super) use parse::{SyntaxError, parse};
-pub(super) use scope::ExecError;
+pub(super) use scope::{ExecError, built_in};
 pub(super) use syntax::{Branch, Operand, OperandBase, Pipeline, Template, TemplateNode};
 pub(super) use text::{SourceRole, TextBuilder, TextSource, TracedText, from_bytes};
 pub(super) use value::{GoData, GoMap, GoMapEntry, GoValue, ListKind, MapKind, StructType};
 pub use variation::has_varying_call;
+pub(super) use variation::is_mutation;
 pub(super) use written::{WrittenContent, WrittenEntry, WrittenValue, yaml_error};

@@ -2,8 +2,8 @@
 
 use seaworthy_base::span::Span;
 
-use super::{GoValue, ParsedTemplate, TextSource};
-use crate::ErrorKind;
+use super::{GoValue, Operand, OperandBase, ParsedTemplate, TextSource};
+use crate::{ErrorCause, ErrorKind};
 
 /// Upper limit for the steps of an [`ExecError`].
 const MAX_TRACE: usize = 12;
@@ -11,11 +11,26 @@ const MAX_TRACE: usize = 12;
 /// Why a template stopped.
 pub(crate) struct ExecError {
     pub kind: ErrorKind,
+    pub cause: ErrorCause,
     pub message: String,
     /// The value that caused it, if there is one.
     pub value: TextSource,
     /// The failing expression, then the calls that led to it.
     pub trace: Vec<TraceStep>,
+}
+
+impl ExecError {
+    pub(super) fn because(mut self: Box<Self>, cause: ErrorCause) -> Box<Self> {
+        self.cause = cause;
+        self
+    }
+}
+
+/// The name, if it is that of an object in the root context.
+pub(crate) fn built_in(name: &str) -> Option<&'static str> {
+    let all = "Values Release Chart Files Capabilities Template Subcharts";
+    let is_capital = name.starts_with(|first: char| first.is_ascii_uppercase());
+    is_capital.then(|| all.split(' ').find(|known| *known == name))?
 }
 
 pub(crate) struct TraceStep {
@@ -59,10 +74,27 @@ impl<'a> RunningTemplate<'_, 'a> {
     pub(super) fn fail(&self, span: Span, message: impl Into<String>) -> Box<ExecError> {
         Box::new(ExecError {
             kind: ErrorKind::Execution,
+            cause: ErrorCause::Other,
             message: message.into(),
             value: TextSource::default(),
             trace: vec![self.step(span)],
         })
+    }
+
+    /// Why the fields of an operand cannot be read from `base`, if it was taken for the root context.
+    #[cold]
+    pub(super) fn wrong_context(&self, operand: &Operand, base: GoValue<'a>) -> ErrorCause {
+        let text = self.unit.text.text;
+        let has =
+            |value: GoValue<'a>, name| value.as_map().is_some_and(|map| map.get(name).is_some());
+        let is_context = matches!(operand.base, OperandBase::Dot) || operand.base_text(text) == "$";
+        match operand.fields(text).next().and_then(built_in) {
+            Some(name) if is_context && !has(base, name) && has(self.root, name) => {
+                ErrorCause::NotRoot(name)
+            }
+            Some(name) if is_context && !has(base, name) => ErrorCause::RootNotPassed(name),
+            _ => ErrorCause::Other,
+        }
     }
 
     /// Adds this call to the trace of a failure inside it.

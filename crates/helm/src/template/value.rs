@@ -198,7 +198,7 @@ impl<'a> GoValue<'a> {
     }
 
     /// Whether `if` takes it as true; the opposite of Sprig's `empty`.
-    pub(super) fn is_true(&self) -> bool {
+    pub(crate) fn is_true(&self) -> bool {
         match self.data {
             GoData::Nil | GoData::Invalid => false,
             GoData::Bool(value) => value,

@@ -19,7 +19,7 @@ pub(crate) enum Variation {
     None,
     /// Only in its characters, as a generated password or a date does.
     Characters,
-    /// In any way, because it comes from the cluster or was chosen by a value that varies.
+    /// In any way, because it comes from the cluster, is unknown, or was chosen by a value that varies.
     Any,
 }
 
@@ -67,7 +67,7 @@ pub fn has_varying_call(text: &str) -> bool {
 }
 
 /// Whether a function changes a map that other templates can read.
-pub(super) fn is_mutation(name: &str) -> bool {
+pub(crate) fn is_mutation(name: &str) -> bool {
     matches!(
         name,
         "set" | "unset" | "merge" | "mustMerge" | "mergeOverwrite" | "mustMergeOverwrite"
@@ -96,15 +96,21 @@ impl<'a> Executor<'a> {
                     .as_str()
                     .is_some_and(|text| self.heap.spend_bytes(text.len()) && text.contains("${"))
         };
-        self.heap.vary(value.source.variation);
+        self.heap.vary(match value.is_unknown() {
+            true => Variation::Any,
+            false => value.source.variation,
+        });
         if self.has_variables && is_variable() {
             self.heap.vary(Variation::Characters);
         }
     }
 
-    /// Records that the expression at `span` can give other output in a real installation. The first one of a file is enough.
+    /// Records that the expression at `span` can give other output in a real installation.
     pub(super) fn undecided_at(&mut self, scope: &RunningTemplate<'_, 'a>, span: Span) {
         self.undecided.get_or_insert_with(|| scope.source(span));
+        if scope.frame == 0 {
+            self.holes.insert(span.start);
+        }
     }
 }
 

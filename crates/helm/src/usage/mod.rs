@@ -1,6 +1,7 @@
 //! Which values the templates of a chart can read, in any branch. In doubt, a value counts as read.
 
 mod analysis;
+mod misplaced;
 mod reads;
 
 use seaworthy_base::budget::Budget;
@@ -22,15 +23,27 @@ pub struct UnmatchedKey {
     pub path: String,
     /// The key in the values, or the expression in the template.
     pub place: FileSpan,
-    /// The path that was probably meant.
+    /// The path that was probably meant. It equals `path` for a key with dots that was meant as a path.
     pub suggestion: Option<String>,
+    /// Where a template reads the suggestion, if the mistake can as well be there.
+    pub read: Option<FileSpan>,
 }
 
 impl Chart {
     /// The keys in the chart's own `values.yaml` that no template can read.
     #[must_use]
     pub fn unused_defaults(&self) -> Vec<UnmatchedKey> {
-        unused(self.reads(), self.root.values.as_slice(), false)
+        let mut keys = unused(self.reads(), self.root.values.as_slice(), false);
+        if let Some(defaults) = self
+            .root
+            .values
+            .iter()
+            .flat_map(ValuesLayer::documents)
+            .next()
+        {
+            misplaced::pair_with_undefined(self.reads(), defaults, &mut keys);
+        }
+        keys
     }
 
     /// The keys in the user's values that no template can read.
@@ -101,6 +114,7 @@ impl Chart {
                             path,
                             place: place.clone(),
                             suggestion: similar.map(|entry| format!("{prefix}{}", entry.key)),
+                            read: None,
                         });
                     }
                     (None, _) => pending.push((id, &empty, path + ".")),
@@ -272,6 +286,7 @@ impl<'s> KeySearch<'s> {
                         path: self.path_to(&entry.key),
                         place,
                         suggestion,
+                        read: None,
                     });
                 }
             }
@@ -302,6 +317,18 @@ impl<'s> KeySearch<'s> {
 
     /// A key that templates read and that this file does not set: a sibling with nearly this name, or one level deeper.
     fn suggestion(&self, name: &str, parent: &WrittenValue, keys: &[KeyId]) -> Option<String> {
+        // A key that is written as for `--set`.
+        let follow = |key: KeyId, part| match &self.reads[key] {
+            read if read.is_whole => Some(key),
+            read => read.children.get(part).copied(),
+        };
+        if name.contains('.')
+            && keys
+                .iter()
+                .any(|&key| name.split('.').try_fold(key, follow).is_some())
+        {
+            return Some(self.path_to(name));
+        }
         let siblings = || {
             keys.iter()
                 .flat_map(|&key| &self.reads[key].children)
@@ -354,9 +381,9 @@ fn is_misspelling(written: &str, known: &str) -> bool {
     let is_swapped = matches!((written.as_bytes(), known.as_bytes()), ([a, b, c], [x, y, z]) if [a, c, b] == [x, y, z] || [b, a, c] == [x, y, z]);
     let is_extended = |long: &str, short: &str| {
         short.len() > 2
-            && long
-                .strip_prefix(short)
-                .is_some_and(|rest| rest == "s" || rest.len() == 1 && short.ends_with(rest))
+            && long.strip_prefix(short).is_some_and(|rest| {
+                rest == "s" || rest == "Name" || rest.len() == 1 && short.ends_with(rest)
+            })
     };
     let is_synonym = matches!(
         (written, known),

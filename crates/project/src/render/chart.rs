@@ -10,7 +10,7 @@ use seaworthy_helm::{
 use seaworthy_kustomize::{Builder, Value, ValueContent, to_json};
 
 use super::job::{Job, JobResult, Stop};
-use super::{RENDER_FAILED, chart_findings};
+use super::{RENDER_FAILED, chart_findings, template_findings};
 
 /// Begins the name of an [`InlineValues`], which is followed by its index. No file has such a name.
 const INLINE: char = '\0';
@@ -230,6 +230,7 @@ impl Job<'_> {
             errors,
             incomplete,
             random,
+            misprinted,
             undecided,
             ..
         } = render_chart(chart, release, self.budget);
@@ -258,6 +259,8 @@ impl Job<'_> {
                     .iter()
                     .map(|key| chart_findings::unused_key_problem(chart, key, locate)),
             );
+            let misprinted = template_findings::mistake_problems(&misprinted, locate);
+            rendering.warnings.extend(misprinted);
             // The values that only the cluster has are mostly the passwords.
             let random = if rendering.is_partial {
                 &[]

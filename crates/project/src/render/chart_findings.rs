@@ -6,7 +6,7 @@ use std::sync::{Arc, OnceLock};
 use seaworthy_api::{NEWEST, OLDEST};
 use seaworthy_base::span::{Gap, Location};
 use seaworthy_base::value::Version;
-use seaworthy_helm::{Chart, ErrorKind, FileSpan, RandomValue, Release, UnmatchedKey};
+use seaworthy_helm::{Chart, ErrorCause, ErrorKind, FileSpan, RandomValue, Release, UnmatchedKey};
 
 use super::{RenderProblem, RenderSettings};
 
@@ -35,6 +35,8 @@ pub struct ChartInfo {
     pub vendored: Vec<(String, Location)>,
     /// The keys `resources` that the chart leaves empty for its users.
     pub empty_resources: Vec<(String, Location)>,
+    /// The locations of the errors in branches that this rendering does not reach.
+    pub unreached: Vec<Location>,
     /// The dependencies that are not downloaded.
     pub missing: Vec<seaworthy_helm::MissingDependency>,
 }
@@ -151,17 +153,29 @@ pub(super) fn error_problem(
     locate: &mut Locate<'_>,
 ) -> RenderProblem {
     let message = summary(error);
-    let help = match error.kind {
+    let help = match (error.kind, error.cause) {
+        (_, ErrorCause::NotRoot(object)) => {
+            Some(format!("write `$.{object}` inside `range` and `with`"))
+        }
+        (_, ErrorCause::RootNotPassed(_)) => {
+            Some("pass `$` to `include` inside `range` and `with`".to_owned())
+        }
+        (_, ErrorCause::UndefinedTemplate) => {
+            Some("correct the name, or define the template".to_owned())
+        }
+        (_, ErrorCause::GlobalForbidden) => {
+            Some("add `global` to `properties`; Helm passes it to every subchart".to_owned())
+        }
         _ if message.ends_with('…') => Some(format!(
             "read the full message:\n{}",
             error.message.trim().chars().take(2000).collect::<String>()
         )),
-        ErrorKind::Required => Some("set the values that the chart requires".to_owned()),
-        ErrorKind::Schema => Some("change the value to match `values.schema.json`".to_owned()),
-        ErrorKind::Output => {
+        (ErrorKind::Required, _) => Some("set the values that the chart requires".to_owned()),
+        (ErrorKind::Schema, _) => Some("change the value to match `values.schema.json`".to_owned()),
+        (ErrorKind::Output, _) => {
             Some("correct the indentation, or pass the value through `quote`".to_owned())
         }
-        ErrorKind::Execution if message.contains("is not set") => {
+        (ErrorKind::Execution, _) if message.contains("is not set") => {
             Some("define the key in the values, or test it with `with`".to_owned())
         }
         _ => None,
@@ -184,6 +198,10 @@ pub(super) fn unused_key_problem(
     locate: &mut Locate<'_>,
 ) -> RenderProblem {
     let (rule, message) = match &key.suggestion {
+        Some(meant) if *meant == key.path => (
+            "chart-value-unused/dotted",
+            format!("`{meant}` has no effect, because a key with dots is not a path"),
+        ),
         Some(meant) => (
             "chart-value-unused/misspelled",
             format!("`{}` has no effect; did you mean `{meant}`?", key.path),
@@ -197,7 +215,13 @@ pub(super) fn unused_key_problem(
             ),
         ),
     };
-    RenderProblem::new(rule, locate(&key.place), message, None)
+    let mut problem = RenderProblem::new(rule, locate(&key.place), message, None);
+    let read = key
+        .read
+        .iter()
+        .map(|read| (locate(read), "read here, but not defined".to_owned()));
+    problem.related.extend(read);
+    problem
 }
 
 pub(super) fn undefined_value_problem(

@@ -7,10 +7,11 @@ use rayon::prelude::*;
 use seaworthy_base::budget::{Amount, Budget};
 use seaworthy_base::files::ProjectFiles;
 use seaworthy_base::span::{Gap, Location, RenderedText, Span};
-use seaworthy_helm::{Chart, ErrorKind, FileSpan, Release, ValuesLayer};
+use seaworthy_helm::{Chart, ErrorCause, ErrorKind, FileSpan, Release, ValuesLayer};
 
 use super::chart_findings::{self, ChartInfo};
 use super::shares::{Identity, Reserve, StartBudget};
+use super::template_findings;
 use super::walk::GitOpsWalk;
 use super::{Candidate, Renderer, Rendering, Repositories, Resource, Root, StartKind, paths};
 
@@ -34,6 +35,8 @@ struct ChartVariant<'v> {
     is_authors: bool,
     /// Whether the defaults might be incomplete on purpose, for example because the project has other values for the chart.
     expects_values: bool,
+    /// Whether another chart of the project depends on it.
+    has_parent: bool,
     includes_crds: bool,
 }
 
@@ -52,10 +55,13 @@ impl Renderer<'_> {
             .iter()
             .flat_map(|file| &file.resources)
             .any(Resource::deploys);
+        let dependencies = template_findings::local_dependencies(self.files, &charts);
         let roots = reserve.render(shares, |chart, account| {
             let file: Arc<str> = paths::below(chart, "Chart.yaml").into();
             let is_deployed = deployed.contains(&**chart);
-            let renderings = self.local_chart(chart, &charts, is_deployed, is_gitops, account);
+            let has_parent = dependencies.contains(&**chart);
+            let renderings =
+                self.local_chart(chart, &charts, is_deployed, is_gitops, has_parent, account);
             let root = |(index, (rendering, left)): (usize, (Arc<Rendering>, Amount))| {
                 // A chart of Applications that is installed by hand starts a cluster.
                 let is_start =
@@ -91,6 +97,7 @@ impl Renderer<'_> {
         charts: &[Arc<str>],
         is_deployed: bool,
         is_gitops: bool,
+        has_parent: bool,
         account: &StartBudget,
     ) -> Vec<(Arc<Rendering>, Amount)> {
         let render = |variant: ChartVariant<'_>, share| {
@@ -110,6 +117,7 @@ impl Renderer<'_> {
             values: &given,
             is_authors: given.is_empty(),
             expects_values: false,
+            has_parent,
             includes_crds: false,
         };
         if !given.is_empty() {
@@ -191,6 +199,7 @@ impl Renderer<'_> {
                 values: &[],
                 is_authors: true,
                 expects_values: true,
+                has_parent: false,
                 includes_crds: true,
             },
             budget,
@@ -252,28 +261,11 @@ impl Renderer<'_> {
             errors,
             incomplete,
             random,
+            misprinted,
             undecided,
             ..
         } = super::chart::render_chart(chart, &release, budget);
-        // Only files that play a part are kept. Others, such as those in `crds/`, are checked as they are written.
-        let templates = paths::below(variant.directory, "templates") + "/";
-        let own: Vec<_> = output
-            .files
-            .iter()
-            .filter(|path| {
-                path.starts_with(&templates)
-                    || path.ends_with("values.yaml") && paths::split(path).0 == variant.directory
-            })
-            .cloned()
-            .collect();
-        output.relocate(|path, span| (path.clone(), span));
-        for path in own
-            .iter()
-            .map(|path| &**path)
-            .chain(variant.values.iter().map(|file| &*file.path))
-        {
-            output.add_file(path);
-        }
+        keep_used_files(&mut output, variant);
         rendering.anchor = Some(locate(&mut output, &chart.name_place()));
         rendering.output = output;
         // Without its dependencies, the schema that might demand values is not checked.
@@ -284,6 +276,7 @@ impl Renderer<'_> {
             .flat_map(|error| &error.place)
             .any(|place| chart.reads_null_default(place));
         let expects_values = variant.expects_values
+            || variant.has_parent && variant.values.is_empty()
             || variant.is_authors && has_unchecked_schema
             || variant.values.is_empty() && meets_null_default;
         let needs_values = add_errors(
@@ -298,6 +291,10 @@ impl Renderer<'_> {
         let (warnings, locate) = (&mut rendering.warnings, &mut |place: &FileSpan| {
             locate(&mut rendering.output, place)
         });
+        let review = chart.review_templates(budget);
+        let unreached =
+            template_findings::add_review(&review, variant.has_parent, warnings, locate);
+        warnings.extend(template_findings::mistake_problems(&misprinted, locate));
         let mut unused = chart.unused_values(&release.values);
         if variant.values.is_empty() || !variant.is_authors {
             unused.extend(chart.unused_defaults());
@@ -324,6 +321,7 @@ impl Renderer<'_> {
             is_authors: variant.is_authors,
             values_file: variant.values.last().map(|file| file.path.clone()),
             needs_values,
+            unreached,
             expects_values: expects_values || needs_values,
             empty_resources: chart
                 .empty_defaults("resources")
@@ -334,6 +332,28 @@ impl Renderer<'_> {
         });
         info.add(chart, incomplete, locate);
         keep_archived(rendering, chart);
+    }
+}
+
+/// Keeps only the files that play a part. Others, such as those in `crds/`, are checked as they are written.
+fn keep_used_files(output: &mut RenderedText, variant: ChartVariant<'_>) {
+    let templates = paths::below(variant.directory, "templates") + "/";
+    let own: Vec<_> = output
+        .files
+        .iter()
+        .filter(|path| {
+            path.starts_with(&templates)
+                || path.ends_with("values.yaml") && paths::split(path).0 == variant.directory
+        })
+        .cloned()
+        .collect();
+    output.relocate(|path, span| (path.clone(), span));
+    for path in own
+        .iter()
+        .map(|path| &**path)
+        .chain(variant.values.iter().map(|file| &*file.path))
+    {
+        output.add_file(path);
     }
 }
 
@@ -367,7 +387,8 @@ fn add_errors(
 ) -> bool {
     let anchor = rendering.anchor.unwrap_or_default();
     let asks_for_values = |error: &seaworthy_helm::Error| {
-        variant.is_authors && matches!(error.kind, ErrorKind::Required | ErrorKind::Schema)
+        variant.is_authors
+            && (error.kind == ErrorKind::Required || error.cause == ErrorCause::ValueUnset)
     };
     // Templates can rely on the values that another template or the schema demands.
     let expects_values = variant.expects_values || errors.iter().any(asks_for_values);
@@ -377,6 +398,7 @@ fn add_errors(
     for error in errors
         .iter()
         .filter(|error| !needs_values(error) && !chart_findings::is_inconclusive(error))
+        .filter(|error| !variant.has_parent || error.cause != ErrorCause::UndefinedTemplate)
     {
         rendering
             .warnings

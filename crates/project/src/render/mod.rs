@@ -16,6 +16,7 @@ mod repositories;
 mod resource;
 mod roots;
 mod shares;
+mod template_findings;
 mod values;
 mod walk;
 

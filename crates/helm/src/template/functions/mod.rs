@@ -133,7 +133,7 @@ impl Function {
             .unwrap_or(b'a')
     }
 
-    pub(super) fn check_count(&self, count: usize) -> Result<(), String> {
+    pub(crate) fn check_count(&self, count: usize) -> Result<(), String> {
         let letters = self.parameters.len();
         let wanted = match self.parameters.ends_with('*') {
             true if count + 2 < letters => format!("at least {}", letters - 2),
