@@ -1,4 +1,4 @@
-//! Helm hooks with an invalid event or unsafe cleanup.
+//! Hooks with an invalid event or unsafe cleanup.
 
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::{Anchor, ObjectContext};
@@ -22,6 +22,9 @@ const EVENTS: &[&str] = &[
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let object = context.object;
     let annotations = context.node.at("/metadata/annotations")?;
+    if object.is("", "PersistentVolumeClaim") {
+        check_claim(context, annotations);
+    }
     let hook = annotations.get("helm.sh/hook")?;
     if placeholder::is_placeholder(&hook.text()) {
         return None;
@@ -46,6 +49,57 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
             .report(Anchor::Key(hook), message)
             .case("delete-policy-missing");
     }
+    Some(())
+}
+
+/// Reports a claim that is deleted because it is a hook, unless only other hooks use it.
+fn check_claim(context: &ObjectContext, annotations: Node) -> Option<()> {
+    let argo_hook = annotations.get("argocd.argoproj.io/hook");
+    let hook = argo_hook.or(annotations.get("helm.sh/hook"))?;
+    let deployer = context.deployers(context.index).next();
+    let tool = deployer.as_ref().map(|it| &*it.object.kind);
+    let is_argo = tool == Some("Application") || tool.is_none() && argo_hook.is_some();
+    // Helm ignores the annotations of Argo CD, and a Flux Kustomization ignores both.
+    let hook = match tool {
+        Some("Kustomization") => return None,
+        _ if is_argo => hook,
+        _ => annotations.get("helm.sh/hook")?,
+    };
+    let policies = [
+        annotations.get("helm.sh/hook-delete-policy"),
+        annotations
+            .get("argocd.argoproj.io/hook-delete-policy")
+            .filter(|_| is_argo),
+    ];
+    // `HookSucceeded` of Argo CD is `hook-succeeded` of Helm.
+    let has = |list: Node, words: &[&str]| {
+        let text = list.text().to_ascii_lowercase().replace(['-', ' '], "");
+        text.split(',').any(|word| words.contains(&word))
+    };
+    let has_policy = |word| policies.iter().flatten().any(|list| has(*list, &[word]));
+    let is_replaced = policies.iter().all(Option::is_none) || has_policy("beforehookcreation");
+    let at_install = has(hook, &["preinstall", "postinstall"]);
+    let repeats = has(hook, &["preupgrade", "postupgrade"])
+        || is_argo && (at_install || has(hook, &["presync", "sync", "postsync"]));
+    let users = context.graph().uses_of(context.index);
+    let mut users = users.map(|it| context.workload(it.user)).peekable();
+    let is_used = users.peek().is_some();
+    if is_used && users.all(|user| user.is_some_and(|it| it.is_hook())) {
+        return None;
+    }
+    let when = match is_argo {
+        _ if is_used && (repeats || at_install) && has_policy("hooksucceeded") => {
+            "right after it is created"
+        }
+        true if repeats && is_replaced => "on every sync",
+        false if repeats && is_replaced => "on every upgrade",
+        _ => return None,
+    };
+    let message = format!(
+        "claim `{}` is a hook, so it is deleted {when}",
+        context.object.name
+    );
+    context.report(hook, message).case("claim-deleted");
     Some(())
 }
 

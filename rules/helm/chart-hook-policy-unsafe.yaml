@@ -1,4 +1,4 @@
-summary: Helm hook has an invalid event or unsafe cleanup
+summary: Hook has an invalid event or unsafe cleanup
 severity: error
 default: opt-in
 since: 0.1.0
@@ -9,6 +9,8 @@ docs: |
   - `invalid-hook`: Helm silently skips an object with an unknown event, so the hook never runs. Helm 2's `crd-install`
     is accepted, because charts keep it on purpose.
   - `ttl-zero` (warning): Argo CD waits until it sees the hook finish. If the Job is deleted immediately, the sync hangs.
+  - `claim-deleted` (warning): by default, Helm and Argo CD delete a hook before they create it again. A claim then loses its
+    data, or the update hangs while a pod uses it. A claim that only other hooks use is not reported.
   - `delete-policy-missing` (opt-in): the Job or Pod remains until the next run replaces it.
 links:
   - https://helm.sh/docs/topics/charts_hooks/
@@ -27,6 +29,10 @@ cases:
       metadata:
         annotations:
           helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+  claim-deleted:
+    severity: warning
+    default: on
+    help: remove the hook annotations; in Argo CD, order the claim with `sync-wave`
   delete-policy-missing:
     severity: info
     help: |
@@ -62,7 +68,75 @@ examples:
       metadata: { name: smoke, annotations: { helm.sh/hook: test } }
       #                                       ^^^^^^^^^^^^ info: hook `smoke` is not deleted until its next run
       spec: { restartPolicy: Never, containers: [{ name: smoke, image: "ghcr.io/example/smoke:1.0.0" }] }
+    - |
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: wiki
+        annotations:
+          argocd.argoproj.io/hook: PreSync
+          #                        ^^^^^^^ warning: claim `wiki` is a hook, so it is deleted on every sync
+      spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+      ---
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: shop
+        annotations:
+          helm.sh/hook: pre-install,pre-upgrade
+          #             ^^^^^^^^^^^^^^^^^^^^^^^ warning: claim `shop` is a hook, so it is deleted on every upgrade
+      spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+      ---
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: mail
+        annotations:
+          helm.sh/hook: pre-install
+          #             ^^^^^^^^^^^ warning: claim `mail` is a hook, so it is deleted right after it is created
+          helm.sh/hook-delete-policy: hook-succeeded
+      spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: { name: app }
+      spec:
+        volumes: [{ name: data, persistentVolumeClaim: { claimName: mail } }]
+        containers: [{ name: app, image: "ghcr.io/example/app:1.0.0", volumeMounts: [{ name: data, mountPath: /data }] }]
   good:
+    - |
+      # Helm creates the first claim once, and Argo CD keeps the second. The third is scratch space for a hook.
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: shop
+        annotations:
+          helm.sh/hook: pre-install
+      spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+      ---
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: wiki
+        annotations:
+          argocd.argoproj.io/hook: PreSync
+          argocd.argoproj.io/hook-delete-policy: HookFailed
+      spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+      ---
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: scratch
+        annotations:
+          argocd.argoproj.io/hook: PreSync
+      spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: { name: app, annotations: { argocd.argoproj.io/hook: PreSync } }
+      spec:
+        volumes: [{ name: data, persistentVolumeClaim: { claimName: scratch } }]
+        containers: [{ name: app, image: "ghcr.io/example/app:1.0.0", volumeMounts: [{ name: data, mountPath: /data }] }]
     - |
       # Helm ignores case and spaces in events. A ConfigMap needs no policy.
       apiVersion: v1

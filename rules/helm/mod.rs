@@ -9,6 +9,8 @@ pub(super) mod chart_crd_in_templates;
 pub(super) mod chart_default_credential;
 #[path = "chart-dependency-unpinned.rs"]
 pub(super) mod chart_dependency_unpinned;
+#[path = "chart-hook-dependency-missing.rs"]
+pub(super) mod chart_hook_dependency_missing;
 #[path = "chart-hook-policy-unsafe.rs"]
 pub(super) mod chart_hook_policy_unsafe;
 #[path = "chart-metadata-invalid.rs"]
