@@ -90,6 +90,11 @@ const OWN: &[(&str, &str)] = &[
     ),
     ("chart-template-doubtful", "no other linter has it"),
     ("chart-value-unused", "no other linter has it"),
+    (
+        "chart-hook-dependency-missing",
+        "it comes from a field report",
+    ),
+    ("chart-lint-failed", "it replaces `helm lint`"),
     ("build-failed", "others do not build"),
     (
         "flux-variable-undefined",
@@ -133,6 +138,8 @@ const OWN: &[(&str, &str)] = &[
 
 /// Rules that are `info` here, because nearly all of their findings in public repositories were of no interest.
 const ADVICE: &[&str] = &[
+    // `chart-lint-failed` has its severe cases.
+    "chart-metadata-invalid",
     "rbac-default-service-account-bound",
     "rollback-history-missing",
 ];

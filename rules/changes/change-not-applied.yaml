@@ -11,6 +11,13 @@ docs: |
 
   The case `ignored` is an object that Flux skips because of its `reconcile` or `ssa` annotation.
 
+  Two cases are about a chart that changed while its `version` did not:
+
+  - `chart-version`: Flux installs the chart from Git. It packages the chart again only for a new version, unless
+    `reconcileStrategy` is `Revision`.
+  - `chart-testing`: the repository has a configuration of chart-testing, which requires a higher version. Release tools skip
+    a version that is already published.
+
   This rule needs `--since` or `--diff-base`.
 links:
   - https://argo-cd.readthedocs.io/en/stable/user-guide/auto_sync/
@@ -20,6 +27,8 @@ cases:
   suspended: {}
   manual-sync: { severity: info, help: run `argocd app sync` after the merge }
   ignored: { help: "remove the annotation, or apply the change by hand" }
+  chart-version: { help: "raise `version`, or set `reconcileStrategy: Revision` in the release" }
+  chart-testing: { help: raise `version` }
 
 examples:
   bad:

@@ -37,6 +37,7 @@ impl Configuration {
         let mut own = Self::read(file, text).map_err(ConfigError::Wrong)?;
         let current = env::current_dir().unwrap_or_default();
         own.confine_paths(file)?;
+        own.check_environments(file)?;
         for word in own.extends.0.clone() {
             let wrong = |message: String, help: Option<String>| {
                 let places = Locator::new(own.path.clone(), &own.text);

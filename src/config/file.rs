@@ -63,6 +63,8 @@ pub struct Configuration {
     pub kubernetes: Versions,
     /// The clusters, in the order written.
     pub clusters: Vec<DeclaredCluster>,
+    /// The values files of charts, by chart and environment.
+    pub(super) environments: WordTable<WordTable<Vec<Word>>>,
     /// Objects that exist in every cluster and are in no file.
     pub external: Vec<External>,
     /// Additional roles of workloads.
@@ -166,6 +168,11 @@ impl Keyed for Configuration {
                 "clusters",
                 "Your clusters. All files of a cluster are checked together, even if they are in different directories.",
                 |file| &mut file.clusters,
+            ),
+            key(
+                "environments",
+                "For each chart directory, its [environments](helm.md#environments) with their values files. Later files take precedence. All paths are relative to this file.",
+                |file| &mut file.environments,
             ),
             key(
                 "external",

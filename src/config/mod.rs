@@ -4,6 +4,7 @@ mod apply;
 mod baseline;
 mod cluster;
 mod document;
+mod environments;
 mod extends;
 mod file;
 mod find;
@@ -25,6 +26,7 @@ mod word_index;
 
 pub use baseline::{Baseline, counterparts};
 pub use cluster::DeclaredCluster;
+pub use environments::DeclaredEnvironment;
 pub use file::Configuration;
 pub use find::ConfigError;
 pub use names::UnknownWord;

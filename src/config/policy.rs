@@ -12,6 +12,7 @@ use seaworthy_engine::Rule;
 use seaworthy_model::{Cluster, Object};
 use seaworthy_project::source::absolute;
 
+use super::environments::DeclaredEnvironment;
 use super::file::Configuration;
 use super::names::{RuleCase, RuleNames, UnknownWord, part};
 use super::options::Options;
@@ -33,6 +34,8 @@ pub struct Policy {
     pub severities: Severities,
     /// What files are for.
     pub purposes: PurposeSettings,
+    /// The environments of charts, lowest precedence first.
+    pub environments: Vec<DeclaredEnvironment>,
     overrides: Vec<ResolvedOverride>,
     /// The overrides that have `paths`.
     by_path: WordIndex,
@@ -160,6 +163,7 @@ impl Policy {
             selection: Selection::configured(rules, configuration, options)?,
             severities: Severities::new(rules, configuration)?,
             purposes,
+            environments: configuration.declared_environments(),
             overrides,
         })
     }

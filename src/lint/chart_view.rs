@@ -1,16 +1,17 @@
 //! Decides which violations in a rendered chart concern its author, and which its user.
 
 use seaworthy_base::finding::{
-    Concern, FilePurpose, Label, Purpose, RuleClass, Severity, Violation,
+    Concern, FilePurpose, Label, Purpose, RuleClass, Severity, Variance, Violation,
 };
 use seaworthy_base::span::{Location, OriginRole, Span};
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::{Rule, RuleViolation, violation_at};
 use seaworthy_model::{ObjectSet, pointer_to};
-use seaworthy_project::render::ChartInfo;
+use seaworthy_project::render::{ChartInfo, LINT_FAILED};
 use seaworthy_yaml::{Kind, Node};
 
 use super::Linter;
+use super::chart_version::is_about_version;
 use super::purpose::Purposes;
 use super::source_map::{MappedText, SourceMap};
 
@@ -134,6 +135,8 @@ pub(super) fn purpose(
             text.dependency_entry(first)
                 .unwrap_or_else(|| text.anchor()),
         )
+    } else if *rule.id == *LINT_FAILED {
+        purposes.vendored_by_directory(text.path(first)?)
     } else if !is_output {
         None
     } else if text.part.is_replaced {
@@ -159,6 +162,18 @@ pub(super) fn purpose(
             map.rendered.shown(values),
             None,
         ))
+    }
+}
+
+/// What a located violation depends on.
+pub(super) fn variance(map: &SourceMap<'_>, rule: &Rule, violation: &Violation) -> Variance {
+    let case = violation.case.as_deref();
+    if *rule.id == *LINT_FAILED && case.is_none() || is_about_version(&rule.id, case) {
+        Variance::Files
+    } else if chart_at(map, violation).is_some_and(|(_, chart)| chart.environment.is_some()) {
+        Variance::Environment
+    } else {
+        Variance::Rendering
     }
 }
 

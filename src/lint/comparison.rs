@@ -9,6 +9,7 @@ use seaworthy_base::finding::{
 };
 use seaworthy_project::source::{GitSnapshot, Project, resolved};
 
+use super::chart_version::VersionCheck;
 use super::object_index::ObjectIndex;
 use super::rendered::{PartKey, RenderedProject, SetRendering};
 use super::{Linter, Loaded, coverage, history};
@@ -21,6 +22,7 @@ pub(super) struct BaseResult {
     name: String,
     snapshot: Arc<GitSnapshot>,
     pub(super) project: Arc<Project>,
+    pub(super) versions: VersionCheck,
     /// All findings, whether they are hidden or not.
     findings: Vec<Finding>,
     objects: ObjectIndex,
@@ -51,6 +53,7 @@ impl BaseResult {
         name: String,
         snapshot: &Arc<GitSnapshot>,
         past: &Loaded<'_>,
+        today: &Project,
         (report, objects): (Report, ObjectIndex),
     ) -> Self {
         let unparsed = report
@@ -66,6 +69,7 @@ impl BaseResult {
             name,
             snapshot: snapshot.clone(),
             project: past.discovery.project.clone(),
+            versions: VersionCheck::new(&past.rendered, today),
             built: past
                 .rendered
                 .parts()

@@ -11,7 +11,8 @@ use seaworthy_project::source::SourceKind;
 
 use super::file_set::{FileSet, GroupedBy};
 use super::snapshot::{
-    ReadToday, Snapshot, first_file, identity_hashes, incomplete_parts, rendered_objects,
+    ReadToday, Snapshot, chart_variant, first_file, identity_hashes, incomplete_parts,
+    rendered_objects,
 };
 use super::{Input, PlaceOf};
 
@@ -205,12 +206,14 @@ impl BaseSets {
 
     /// The set of the same directory, or else one that was moved here.
     fn counterpart(&self, file_set: &FileSet, set: &ObjectSet<'_>) -> Option<&Snapshot> {
+        let variant = chart_variant(file_set);
         let named = self
             .by_name
             .get(&file_set.name)
             .into_iter()
             .flatten()
-            .copied();
+            .copied()
+            .filter(|&index| self.sets[index].variant == variant);
         let is_directory = |grouped_by| grouped_by == GroupedBy::Directory;
         let own = identity_hashes(set);
         // A chart and what Argo CD deploys from its directory have the same name.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use seaworthy_base::finding::{Edit, Finding, Fix, RuleClass, Severity};
+use seaworthy_base::finding::{Edit, Finding, Fix, RuleClass, Severity, Variance};
 
 /// The names of the renderings that use each file.
 pub(super) type Users = FxHashMap<Arc<str>, BTreeSet<Arc<str>>>;
@@ -48,10 +48,14 @@ pub(super) fn merge_rendered(findings: &mut Vec<Finding>, users: &Users) {
     });
     for mut finding in rendered {
         let names: BTreeSet<_> = finding.only_in.drain(..).collect();
-        if users
-            .get(&finding.place.path)
-            .is_some_and(|users| !users.is_disjoint(&names) && !users.is_subset(&names))
-        {
+        let is_named = match finding.facts.variance {
+            Variance::Files => false,
+            Variance::Environment => true,
+            Variance::Rendering => users
+                .get(&finding.place.path)
+                .is_some_and(|users| !users.is_disjoint(&names) && !users.is_subset(&names)),
+        };
+        if is_named {
             // An entry of a shared component is useful if it matches in any overlay.
             if finding.object.is_none() && finding.facts.class == Some(RuleClass::Selector) {
                 continue;
@@ -75,6 +79,7 @@ pub(super) fn absorb(first: &mut Finding, later: &Finding) {
     first.is_requested |= later.is_requested;
     first.is_enforced |= later.is_enforced;
     first.was_unbuilt |= later.was_unbuilt;
+    first.variance = first.variance.max(later.variance);
     first.delivery = first.delivery.max(later.delivery);
     if later.purpose.purpose < first.purpose.purpose {
         first.purpose = later.purpose.clone();

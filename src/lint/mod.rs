@@ -1,6 +1,7 @@
 //! The pipeline, from the discovered files to a report. `pipeline.rs` has its steps.
 
 mod cache;
+mod chart_version;
 mod chart_view;
 mod charts;
 mod comparison;
@@ -9,6 +10,7 @@ mod diagnostics;
 mod directives;
 
 mod enforce;
+mod environments;
 mod example;
 mod file_policy;
 mod file_set;
@@ -65,6 +67,7 @@ use rendered::RenderedProject;
 use report_builder::ReportBuilder;
 
 pub use cache::ResultCache;
+pub use environments::UnlistedValues;
 pub use example::run_example;
 pub use file_policy::RuleVariant;
 

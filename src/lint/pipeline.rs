@@ -22,7 +22,7 @@ use super::purpose::Purposes;
 use super::rendered::{KnownFile, RenderedProject};
 use super::report_builder::ReportBuilder;
 use super::requested::RequestedPaths;
-use super::{Linter, Loaded, Observer, PlaceOf, coverage, set, visibility};
+use super::{Linter, Loaded, Observer, PlaceOf, SetResult, coverage, set, visibility};
 
 /// How many sets are checked before their results are merged. Until then, the results take twice the memory.
 const BATCH_SIZE: usize = 256;
@@ -72,7 +72,7 @@ impl Linter<'_> {
         let sets = FileSet::all(self, past, &project.rendered);
         let requested = RequestedPaths::of(past, &project.rendered);
         let (located, _) = self.check(&project, &sets, &requested, &|_| (), &|_, _, _| ());
-        let base = BaseResult::new(name, snapshot, &project, located.merge(self));
+        let base = BaseResult::new(name, snapshot, &project, today, located.merge(self));
         self.base = Some(base);
         self.history.start_comparing(&|path| {
             let bytes = today
@@ -83,7 +83,7 @@ impl Linter<'_> {
     }
 
     /// Renders the project, and finds the purposes of its files and its CRDs.
-    fn load<'p>(&'p self, discovery: &'p Discovery) -> Loaded<'p> {
+    pub(super) fn load<'p>(&'p self, discovery: &'p Discovery) -> Loaded<'p> {
         let (mut rendered, scans) = self.render(discovery);
         let purposes = Purposes::new(self, &mut rendered);
         let scan = DefinitionScan::of(scans, &rendered, &purposes, self.results);
@@ -198,6 +198,10 @@ impl Linter<'_> {
         }
         results.add_included(self.lint_included(project));
         results.add(coverage::unread_coverage(self, project.discovery));
+        results.add(SetResult {
+            entries: self.values_gaps(project),
+            ..SetResult::default()
+        });
         (results, seen)
     }
 }

@@ -58,7 +58,7 @@ pub(super) struct SetRendering {
 /// Returns the purpose of the file with this path in the project and this text.
 pub(super) type PurposeOf<'p> = dyn Fn(&str, &str) -> FilePurpose + 'p;
 
-/// Identifies a rendering in two commits: the file that asks for it, and its Flux or Argo CD object or its values file.
+/// Identifies a rendering in two commits: the file that asks for it, and its Flux or Argo CD object, environment or values file.
 pub(super) type PartKey = (Arc<str>, String);
 
 impl SetRendering {
@@ -68,7 +68,10 @@ impl SetRendering {
             .owner
             .as_ref()
             .map(|owner| format!("{}/{}", owner.kind, owner.name));
-        let values = || self.unit.rendering.chart.as_ref()?.values_file.clone();
+        let values = || {
+            let chart = self.unit.rendering.chart.as_ref()?;
+            chart.environment.clone().or(chart.values_file.clone())
+        };
         (self.file.clone(), owner.or_else(values).unwrap_or_default())
     }
 
@@ -142,7 +145,8 @@ impl<'p> RenderedProject<'p> {
             ..RenderSettings::default()
         };
         let own_cache = RenderCache::default();
-        let renderer = Renderer::new(project, &settings, linter.cache.unwrap_or(&own_cache));
+        let renderer = Renderer::new(project, &settings, linter.cache.unwrap_or(&own_cache))
+            .with_environments(linter.environments(project));
         for root in renderer.roots(&candidates, Repositories::new(project.remotes(), None)) {
             rendered.add(root, linter);
         }
@@ -263,7 +267,11 @@ impl<'p> RenderedProject<'p> {
                 .directory
                 .as_ref()
                 .is_some_and(|chart| installed.contains(chart));
-            part.is_replaced = part.starts_at_chart && part.unit.owner.is_none() && is_installed;
+            let chart = part.unit.rendering.chart.as_ref();
+            part.is_replaced = part.starts_at_chart
+                && part.unit.owner.is_none()
+                && is_installed
+                && chart.is_none_or(|chart| chart.environment.is_none());
         }
     }
 
@@ -323,12 +331,12 @@ impl<'p> RenderedProject<'p> {
                 .as_ref()
                 .map(|directory| project.shown(directory));
             let Some(owner) = &part.unit.owner else {
-                let values = part
-                    .unit
-                    .rendering
-                    .chart
-                    .as_ref()
-                    .and_then(|chart| chart.values_file.as_ref());
+                let chart = part.unit.rendering.chart.as_ref();
+                if let Some(name) = chart.and_then(|chart| chart.environment.as_ref()) {
+                    let short = format!("environment `{name}`");
+                    return vec![short.clone(), format!("{short} of `{start}`")];
+                }
+                let values = chart.and_then(|chart| chart.values_file.as_ref());
                 let with = |file: &String| {
                     [
                         format!("`{}`", project.shown(file)),

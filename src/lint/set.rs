@@ -27,8 +27,8 @@ use super::rendered::RenderedProject;
 use super::source_map::SourceMap;
 use super::unbuilt::PendingChanges;
 use super::{
-    Input, Linter, PlaceOf, SetResult, chart_view, coverage, diagnostics, directives, history,
-    oversized,
+    Input, Linter, PlaceOf, SetResult, chart_version, chart_view, coverage, diagnostics,
+    directives, history, oversized,
 };
 
 /// Passes a set to a [`super::Observer`].
@@ -157,6 +157,7 @@ fn lint_sources(
     let mut revealed = diagnostics::violations(linter, map);
     chart_view::adjust(linter, map, set, &mut revealed);
     revealed.extend(chart_view::hardcoded_namespaces(linter, map, set));
+    revealed.extend(chart_version::violations(linter, map));
     revealed.retain(|(rule, found)| linter.enables(policies, set, *rule, found));
     add_findings(builder, set, revealed, &mut outcome);
     if inputs

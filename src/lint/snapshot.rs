@@ -22,6 +22,8 @@ pub(super) struct Snapshot {
     pub(super) name: Arc<str>,
     pub(super) grouped_by: GroupedBy,
     pub(super) first_file: Arc<str>,
+    /// See [`chart_variant`].
+    pub(super) variant: String,
     /// The files that its renderings used.
     pub(super) consumed: Vec<Arc<str>>,
     pub(super) identities: FxHashSet<u64>,
@@ -91,6 +93,7 @@ impl Snapshot {
             name: file_set.name.clone(),
             grouped_by: file_set.grouped_by,
             first_file: first_file(file_set, inputs),
+            variant: chart_variant(file_set),
             consumed: consumed.map(|input| input.path.clone()).collect(),
             identities: identity_hashes(set),
             deployed: rendered_objects(set),
@@ -189,6 +192,13 @@ pub(super) fn first_file(file_set: &FileSet, inputs: &[Input]) -> Arc<str> {
         .map(|part| &part.file)
         .or(inputs.first().map(|input| &input.path));
     first.cloned().unwrap_or_default()
+}
+
+/// The environment or values file that tells the sets of one chart apart. It is empty for the defaults and for other sets.
+pub(super) fn chart_variant(file_set: &FileSet) -> String {
+    let part = file_set.parts.first();
+    let part = part.filter(|_| file_set.grouped_by == GroupedBy::Chart);
+    part.map(|part| part.key().1).unwrap_or_default()
 }
 
 /// The renderings with a gap or an error, and the files with a syntax error, each with a hash of what it is made of.

@@ -2,6 +2,7 @@
 
 mod baseline;
 mod budget;
+mod chart_changes;
 mod custom_rules;
 mod enforce;
 mod fair_change;

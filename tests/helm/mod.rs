@@ -1,5 +1,7 @@
 //! `check` and `charts` in projects with charts.
 
+mod environments;
+mod lint;
 mod mistakes;
 mod oracle;
 

@@ -17,6 +17,7 @@ mod files;
 mod glob;
 mod holes;
 mod instance;
+mod lint;
 mod metadata;
 mod mistakes;
 mod objects;
@@ -34,6 +35,7 @@ use seaworthy_base::span::{RenderedText, Span};
 
 pub use chart::{Chart, MissingDependency};
 pub use error::{Error, ErrorCause, ErrorKind};
+pub use lint::LintError;
 pub use mistakes::{TemplateMistake, TemplateMistakeKind, TemplateReview};
 pub use remote::{RemoteChart, shell_quoted};
 pub use render::expand;
@@ -124,6 +126,8 @@ pub struct ChartOutput {
     pub output: RenderedText,
     /// Helm stops at the first of these. Here, the other templates are still rendered.
     pub errors: Vec<Error>,
+    /// What `helm lint` rejects in the output, although `helm template` accepts it.
+    pub lint_errors: Vec<LintError>,
     /// The templates whose output lacks something, because a dependency or a required value is missing.
     pub incomplete: Vec<Arc<str>>,
     /// The calls whose random or dated result is in the output.

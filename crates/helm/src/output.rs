@@ -101,6 +101,10 @@ pub(super) fn write(
         frames,
         &mut rendering.errors,
     )?);
+    let complete = files.iter().filter(|file| file.holes.is_none());
+    rendering.lint_errors = complete
+        .filter_map(|file| super::lint::check_output(context, file.name, &file.text.as_text()))
+        .collect();
     let mut shown: Vec<_> = documents
         .iter()
         .filter(|_| release.show_only.is_empty())

@@ -42,6 +42,12 @@ impl ValuesLayer {
         }
     }
 
+    /// The file that it comes from.
+    #[must_use]
+    pub fn path(&self) -> Option<&Arc<str>> {
+        self.path.as_ref()
+    }
+
     /// The documents that could be read.
     pub(super) fn documents(&self) -> impl Iterator<Item = &WrittenValue> {
         let documents = match &self.input {

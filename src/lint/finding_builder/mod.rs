@@ -10,7 +10,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use seaworthy_base::files::Lines;
 use seaworthy_base::finding::{
     ApiServerAction, Delivery, Edit, Excerpt, Facts, Finding, Fix, ObjectName, Related,
-    ResolvedLocation, RuleClass, Severity, Violation,
+    ResolvedLocation, RuleClass, Severity, Variance, Violation,
 };
 use seaworthy_base::span::{Location, SourceId};
 use seaworthy_engine::{Rule, RuleViolation};
@@ -178,8 +178,10 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         let (rules, about) = (self.linter.rules, own.about(set, &violation));
         let severity = own.policy.severity(index, rules, about);
         let (purpose, is_unfilled) = self.purpose(rule, object, &violation, &pointer, in_chart);
+        let variance = chart_view::variance(map, rule, &violation);
         let facts = Facts {
             purpose,
+            variance,
             is_unfilled,
             delivery: if map.is_deployed(violation.location.source) {
                 Delivery::GitOps
@@ -193,10 +195,11 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             has_set_severity: own.policy.sets_severity(index, rules, about),
             is_enforced: own.policy.enforces(index, rules, violation.case.as_deref()),
             is_unbuilt: self.is_unbuilt && object.is_some(),
-            was_unbuilt: self.was_unbuilt
-                || map
-                    .owner(violation.location.source)
-                    .is_some_and(|text| text.part.was_unbuilt),
+            was_unbuilt: variance != Variance::Files
+                && (self.was_unbuilt
+                    || map
+                        .owner(violation.location.source)
+                        .is_some_and(|text| text.part.was_unbuilt)),
             ..facts_of(rule)
         };
         let place = self.place(violation.location);

@@ -92,6 +92,15 @@ impl<'p> Purposes<'p> {
             .unwrap_or_default()
     }
 
+    /// The evidence that a file is in a directory such as `vendor`, even if it is deployed.
+    pub(super) fn vendored_by_directory(&self, path: &str) -> Option<FilePurpose> {
+        let file = self.project.absolute(path);
+        let settings = self.settings(&file);
+        let found = self.by_directory(path, settings)?;
+        (found.purpose == Purpose::Vendored && settings.purpose_of_file(&file).is_none())
+            .then_some(found)
+    }
+
     /// Whether the configuration sets the purpose of a file, by the path that reports show.
     pub(super) fn is_configured(&self, file: &str) -> bool {
         self.settings(Path::new(file))

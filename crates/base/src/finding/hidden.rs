@@ -219,6 +219,8 @@ pub struct Facts {
     pub purpose: FilePurpose,
     /// How its object gets into a cluster.
     pub delivery: Delivery,
+    /// What it depends on.
+    pub variance: Variance,
     /// The comment, annotation or entry of the configuration that matches it.
     pub suppression: Option<Box<Suppression>>,
     /// The object that it misses.
@@ -237,6 +239,18 @@ pub struct Facts {
     pub was_unbuilt: bool,
     /// Whether its file is checked as written, because the build that uses it fails.
     pub is_unbuilt: bool,
+}
+
+/// What a finding of a rendering depends on. That decides whether its message names the rendering.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Variance {
+    /// Only the files of a chart. The message never names it.
+    Files,
+    /// The values of an environment. The message always names it.
+    Environment,
+    /// Anything else. The message names it unless all renderings of the file have the finding.
+    #[default]
+    Rendering,
 }
 
 /// How an object gets into a cluster, from the least certain way to the most.

@@ -194,11 +194,12 @@ impl Job<'_> {
 
     /// Renders the chart at `path`.
     pub(super) fn install(&mut self, path: &str, mut install: Install) -> JobResult<Vec<Value>> {
-        self.rendering
-            .chart
-            .get_or_insert_default()
-            .installed
-            .push(path.to_owned());
+        let info = self.rendering.chart.get_or_insert_default();
+        info.installed.push(path.to_owned());
+        let defaults = install.release.default_values.iter().flatten();
+        let layers = defaults.chain(&install.release.values);
+        info.installed_values
+            .extend(layers.filter_map(ValuesLayer::path).cloned());
         let chart = self.load_chart(path);
         let chart = chart
             .as_ref()
@@ -244,10 +245,9 @@ impl Job<'_> {
         let (rendering, locate) = (&mut self.rendering, &mut |place: &FileSpan| {
             install.locate(&mut self.builder, place)
         });
-        rendering
-            .chart
-            .get_or_insert_default()
-            .add(chart, incomplete, locate);
+        let info = rendering.chart.get_or_insert_default();
+        info.add(chart, incomplete, locate);
+        info.version = Some(locate(&chart.version_place()));
         let undecided = undecided
             .iter()
             .map(|place| chart_findings::undecided_gap(place, locate));

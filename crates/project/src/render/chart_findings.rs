@@ -21,6 +21,12 @@ const MAX_MESSAGE: usize = 90;
 pub struct ChartInfo {
     /// The paths of the charts that a release installs.
     pub installed: Vec<String>,
+    /// The values files that the release names.
+    pub installed_values: Vec<Arc<str>>,
+    /// The version in `Chart.yaml`. Of the renderings of a chart without a release, only the first has it.
+    pub version: Option<Location>,
+    /// The environment that the values belong to.
+    pub environment: Option<String>,
     /// Whether all values are the chart's own, so that it is checked as its author's work.
     pub is_authors: bool,
     /// The values file that distinguishes this rendering from others of the chart.

@@ -1,4 +1,4 @@
-//! Renders a chart of the project without a release: with its defaults, with `ci/*-values.yaml`, or with `--values`.
+//! Renders a chart of the project without a release: with its defaults, with `ci/*-values.yaml`, for each environment, or with `--values`.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -10,6 +10,7 @@ use seaworthy_base::span::{Gap, Location, RenderedText, Span};
 use seaworthy_helm::{Chart, ErrorCause, ErrorKind, FileSpan, Release, ValuesLayer};
 
 use super::chart_findings::{self, ChartInfo};
+use super::chart_lint::add_lint_errors;
 use super::shares::{Identity, Reserve, StartBudget};
 use super::template_findings;
 use super::walk::GitOpsWalk;
@@ -32,6 +33,9 @@ pub struct ValuesFile {
 struct ChartVariant<'v> {
     directory: &'v str,
     values: &'v [ValuesFile],
+    environment: Option<&'v str>,
+    /// Whether it also reports what is the same for all values.
+    checks_files: bool,
     is_authors: bool,
     /// Whether the defaults might be incomplete on purpose, for example because the project has other values for the chart.
     expects_values: bool,
@@ -103,18 +107,15 @@ impl Renderer<'_> {
         let render = |variant: ChartVariant<'_>, share| {
             let mut identity = Identity::for_file(&paths::below(directory, "Chart.yaml"));
             identity.object[1] = variant.values.last().map_or("", |file| &file.path).into();
+            identity.object[2] = variant.environment.unwrap_or_default().into();
             account.pay(identity, share, |budget| self.variant(variant, budget))
         };
-        // A values file inside a chart belongs to that chart.
-        let contains =
-            |chart: &str, file: &ValuesFile| paths::relative(chart, &file.path).is_some();
-        let given = self.settings.values.iter().filter(|file| {
-            contains(directory, file) || !charts.iter().any(|chart| contains(chart, file))
-        });
-        let given: Vec<_> = given.cloned().collect();
+        let given = self.given_values(directory, charts);
         let variant = ChartVariant {
             directory,
             values: &given,
+            environment: None,
+            checks_files: !given.is_empty(),
             is_authors: given.is_empty(),
             expects_values: false,
             has_parent,
@@ -150,18 +151,21 @@ impl Renderer<'_> {
             let values = self.files.read(&paths::below(directory, "values.yaml"));
             values.is_ok_and(|bytes| bytes.trim_ascii().is_empty())
         };
+        let environments = self.environments_of(directory);
         let has_other_values = || {
             !tests.is_empty()
+                || !environments.is_empty()
                 || names(directory).any(is_layer)
                 || paths::ancestors(directory)
                     .flat_map(names)
                     .any(supplies_values)
         };
         let expects_values = is_deployed || is_gitops || has_empty_defaults() || has_other_values();
-        let share = account.share / (1 + tests.len());
+        let share = account.share / (1 + tests.len() + environments.len());
         let mut all = vec![render(
             ChartVariant {
                 expects_values,
+                checks_files: true,
                 ..variant
             },
             share,
@@ -178,7 +182,7 @@ impl Renderer<'_> {
                 .as_ref()
                 .is_some_and(|chart| chart.needs_values)
         };
-        let is_covered = is_deployed || !all.iter().all(needs_values);
+        let is_covered = is_deployed || !environments.is_empty() || !all.iter().all(needs_values);
         for index in 0..all.len() {
             let own = &all[index].output;
             let is_repeated = all[..index].iter().any(|other| {
@@ -188,7 +192,27 @@ impl Renderer<'_> {
                 all[index] = Arc::new(without_objects(&all[index]));
             }
         }
-        all.into_iter().zip(left).collect()
+        let mut all: Vec<_> = all.into_iter().zip(left).collect();
+        all.par_extend(environments.par_iter().map(|(name, values)| {
+            let variant = ChartVariant {
+                values,
+                environment: Some(name),
+                is_authors: false,
+                ..variant
+            };
+            render(variant, share)
+        }));
+        all
+    }
+
+    /// The files of `--values` for the chart in a directory. A file inside a chart belongs to that chart.
+    fn given_values(&self, directory: &str, charts: &[Arc<str>]) -> Vec<ValuesFile> {
+        let contains =
+            |chart: &str, file: &ValuesFile| paths::relative(chart, &file.path).is_some();
+        let given = self.settings.values.iter().filter(|file| {
+            contains(directory, file) || !charts.iter().any(|chart| contains(chart, file))
+        });
+        given.cloned().collect()
     }
 
     /// Renders the chart in a directory with its defaults and with `crds/`, even if it is a dependency or needs values.
@@ -197,6 +221,8 @@ impl Renderer<'_> {
             ChartVariant {
                 directory,
                 values: &[],
+                environment: None,
+                checks_files: false,
                 is_authors: true,
                 expects_values: true,
                 has_parent: false,
@@ -260,6 +286,7 @@ impl Renderer<'_> {
             mut output,
             errors,
             incomplete,
+            lint_errors,
             random,
             misprinted,
             undecided,
@@ -320,6 +347,8 @@ impl Renderer<'_> {
         let info = rendering.chart.insert(ChartInfo {
             is_authors: variant.is_authors,
             values_file: variant.values.last().map(|file| file.path.clone()),
+            environment: variant.environment.map(Into::into),
+            version: variant.checks_files.then(|| locate(&chart.version_place())),
             needs_values,
             unreached,
             expects_values: expects_values || needs_values,
@@ -332,6 +361,7 @@ impl Renderer<'_> {
         });
         info.add(chart, incomplete, locate);
         keep_archived(rendering, chart);
+        add_lint_errors(rendering, chart, lint_errors, variant.checks_files, budget);
     }
 }
 
@@ -343,7 +373,7 @@ fn keep_used_files(output: &mut RenderedText, variant: ChartVariant<'_>) {
         .iter()
         .filter(|path| {
             path.starts_with(&templates)
-                || path.ends_with("values.yaml") && paths::split(path).0 == variant.directory
+                || ***path == *paths::below(variant.directory, "values.yaml")
         })
         .cloned()
         .collect();

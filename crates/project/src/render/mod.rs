@@ -7,6 +7,8 @@ mod argo;
 mod cache;
 mod chart;
 mod chart_findings;
+mod chart_lint;
+mod environments;
 mod flux;
 mod helm_charts;
 mod job;
@@ -35,6 +37,8 @@ use job::{Job, JobInputs};
 
 pub use cache::{Memo, RenderCache};
 pub use chart_findings::{ChartInfo, RENDER_FAILED};
+pub use chart_lint::LINT_FAILED;
+pub use environments::Environments;
 pub use local_chart::ValuesFile;
 pub use paths::ancestors;
 pub use repositories::Repositories;
@@ -79,6 +83,8 @@ pub struct Rendering {
     pub values_files: Vec<(String, String)>,
     /// The texts of those of `output.files` that are inside archives.
     pub archived: BTreeMap<Arc<str>, String>,
+    /// How many files at the end of `output.files` are not inputs. A warning points into them.
+    only_marked: usize,
 }
 
 /// A problem that rendering revealed.
@@ -148,6 +154,7 @@ pub struct Renderer<'a> {
     files: &'a dyn ProjectFiles,
     settings: &'a RenderSettings,
     cache: &'a RenderCache,
+    environments: Environments,
 }
 
 impl<'a> Renderer<'a> {
@@ -161,6 +168,16 @@ impl<'a> Renderer<'a> {
             files,
             settings,
             cache,
+            environments: Environments::default(),
+        }
+    }
+
+    /// Makes [`Self::roots`] render charts once more for each of their environments.
+    #[must_use]
+    pub fn with_environments(self, environments: Environments) -> Self {
+        Self {
+            environments,
+            ..self
         }
     }
 
@@ -236,6 +253,8 @@ impl<'a> Renderer<'a> {
                 .output
                 .files
                 .iter()
+                .rev()
+                .skip(rendering.only_marked)
                 .filter(|path| files.has_read(path));
             rendering.inputs = inputs.cloned().collect();
             rendering.inputs.sort();
