@@ -5,7 +5,7 @@ use seaworthy_engine::{Anchor, ObjectContext};
 use seaworthy_model::graph::ObjectRef;
 use seaworthy_yaml::Node;
 
-use super::missing::missing;
+use super::missing::{missing, missing_in_chart};
 
 pub(crate) fn check(context: &ObjectContext) {
     let reference = context
@@ -37,6 +37,9 @@ pub(crate) fn check(context: &ObjectContext) {
     let name = node.text();
     let wanted = ObjectRef::new((group, &kind), context.object.namespace.as_deref(), &name);
     let is_custom = group.contains('.') && !group.ends_with(".k8s.io");
+    if !is_custom && missing_in_chart(context, context.index, node, wanted) {
+        return;
+    }
     let found = missing(context, context.index, node, wanted);
     if let Some(violation) = found.filter(|_| is_custom) {
         violation.case("custom-kind").severity(Severity::Info);

@@ -13,6 +13,8 @@ docs: |
 
   Targets in other directories or listed under `external:` count as defined. A missing custom resource has severity
   `info`, because an operator might create it.
+
+  In a chart, a name that contains the release's name is an error if the chart does not create it (case `chart`).
 links:
   - https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/
 peers:
@@ -24,6 +26,7 @@ peers:
 target: object
 kinds: [autoscaling/HorizontalPodAutoscaler, autoscaling.k8s.io/VerticalPodAutoscaler, keda.sh/ScaledObject]
 cases:
+  chart: {}
   near-miss: {}
   object: {}
   custom-kind: {severity: info}

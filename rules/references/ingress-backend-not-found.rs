@@ -6,7 +6,7 @@ use seaworthy_model::Object;
 use seaworthy_model::graph::{ObjectRef, only_redirects};
 use seaworthy_yaml::Node;
 
-use super::missing::missing;
+use super::missing::{missing, missing_in_chart};
 use super::{MAX_PER_NAME, MAX_TARGETS};
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
@@ -59,7 +59,9 @@ fn evaluate<'t>(
         .collect();
     let Some((first, service)) = services.first() else {
         let wanted = ObjectRef::new(("", "Service"), namespace, &name);
-        missing(context, context.index, node, wanted);
+        if !missing_in_chart(context, context.index, node, wanted) {
+            missing(context, context.index, node, wanted);
+        }
         return Some(());
     };
     let port = port?;

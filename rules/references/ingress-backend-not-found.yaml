@@ -14,6 +14,8 @@ docs: |
 
   Services in other directories or listed under `external:` count as defined. Resource backends and backends that are
   defined by annotations are skipped.
+
+  In a chart, a name that contains the release's name is an error if the chart does not create it (case `chart`).
 links:
   - https://kubernetes.io/docs/concepts/services-networking/ingress/
 peers:
@@ -25,6 +27,7 @@ peers:
 target: object
 kinds: [networking.k8s.io/Ingress, extensions/Ingress]
 cases:
+  chart: {}
   near-miss: {}
   object: {}
   port: {}

@@ -61,6 +61,42 @@ pub(crate) fn missing<'c, 't>(
     Some(violation.absent(name_of(wanted)))
 }
 
+/// Reports a reference to a name that only this chart can produce, if the chart does not produce it. Returns whether it did.
+pub(super) fn missing_in_chart<'t>(
+    context: &SetContext<'_, 't>,
+    index: usize,
+    node: Node<'t>,
+    wanted: ObjectRef,
+) -> bool {
+    let (graph, ObjectRef { kind, name, .. }) = (context.graph(), wanted);
+    if context.release_names.is_empty() || placeholder::is_placeholder(name) {
+        return false;
+    }
+    let Some(absence) = graph
+        .absence(wanted)
+        .filter(|_| graph.is_own_name((index, node), wanted))
+    else {
+        return false;
+    };
+    let found = context
+        .report(
+            (index, node),
+            format!("the chart does not create {kind} `{name}`"),
+        )
+        .case("chart")
+        .help(format!(
+            "use the name that the chart gives the {kind}, or create it under the same condition"
+        ))
+        .absent(name_of(wanted));
+    if let MissingReason::Misspelled(near) = absence {
+        found.label(
+            context.name_of(near),
+            format!("the chart creates `{}`", context.objects[near].name),
+        );
+    }
+    true
+}
+
 /// The wanted object by the name that reports use.
 pub(super) fn name_of(wanted: ObjectRef) -> ObjectName {
     let api_version = match wanted.group {

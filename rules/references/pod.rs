@@ -6,7 +6,7 @@ use seaworthy_model::Object;
 use seaworthy_model::graph::{ObjectRef, Reference, Referent};
 use seaworthy_yaml::Node;
 
-use super::missing::missing;
+use super::missing::{missing, missing_in_chart};
 use super::{MAX_PER_NAME, MAX_TARGETS};
 
 /// Checks a pod's required references to one kind.
@@ -34,7 +34,9 @@ fn evaluate<'t>(context: &ObjectContext<'_, 't>, index: usize, reference: &Refer
         .take(MAX_PER_NAME)
         .collect();
     let Some((first, object)) = named.first() else {
-        missing(context, index, reference.name, wanted);
+        if !missing_in_chart(context, index, reference.name, wanted) {
+            missing(context, index, reference.name, wanted);
+        }
         return;
     };
     let Some(mark) = data(object).next() else {

@@ -5,7 +5,7 @@ use seaworthy_engine::{ObjectContext, ViolationBuilder};
 use seaworthy_model::graph::ObjectRef;
 use seaworthy_yaml::Node;
 
-use super::missing::{missing, name_of};
+use super::missing::{missing, missing_in_chart, name_of};
 
 const GROUP: &str = "rbac.authorization.k8s.io";
 
@@ -44,6 +44,9 @@ pub(crate) fn check(context: &ObjectContext) {
         };
         // The control plane creates accounts for its controllers.
         let is_of_platform = namespace == "kube-system" || namespace.starts_with("openshift-");
+        if missing_in_chart(context, context.index, node, wanted) {
+            continue;
+        }
         let violation = missing(context, context.index, node, wanted);
         let violation = violation.map(|violation| match has_other || is_of_platform {
             true => lower_confidence(violation),
@@ -67,6 +70,13 @@ fn role(context: &ObjectContext) -> Option<()> {
         _ => return None,
     };
     let wanted = ObjectRef::new((GROUP, &kind), namespace, &name);
+    let is_elsewhere = context
+        .graph()
+        .cluster_wide((GROUP, "Role"), &name)
+        .is_some();
+    if !is_elsewhere && missing_in_chart(context, context.index, node, wanted) {
+        return Some(());
+    }
     let violation = missing(context, context.index, node, wanted)?;
     if kind == "ClusterRole" {
         lower_confidence(violation);

@@ -1,5 +1,5 @@
 summary: Binding refers to a missing role or ServiceAccount
-severity: warning
+severity: error
 default: on
 since: 0.1.0
 concern: function
@@ -15,6 +15,8 @@ docs: |
   finding likely.
 
   Built-in roles, objects in other directories and those listed under `external:` count as defined.
+
+  In a chart, a name that contains the release's name is an error if the chart does not create it (case `chart`).
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/rbac/
 peers:
@@ -24,10 +26,11 @@ peers:
 target: object
 kinds: [rbac.authorization.k8s.io/RoleBinding, rbac.authorization.k8s.io/ClusterRoleBinding]
 cases:
-  near-miss: {}
-  object: {}
-  subject: {}
-  cross-namespace: {}
+  chart: {}
+  near-miss: {severity: warning}
+  object: {severity: warning}
+  subject: {severity: warning}
+  cross-namespace: {severity: warning}
 examples:
   bad:
     - |
@@ -35,9 +38,9 @@ examples:
       kind: RoleBinding
       metadata: {name: reader, namespace: shop}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: pod-raeder}
-      #                                                                ^^^^^^^^^^ Role `pod-raeder` does not exist; did you mean `pod-reader`?
+      #                                                                ^^^^^^^^^^ warning: Role `pod-raeder` does not exist; did you mean `pod-reader`?
       subjects: [{kind: ServiceAccount, name: fronted, namespace: shop}]
-      #                                       ^^^^^^^ ServiceAccount `fronted` does not exist; did you mean `frontend`?
+      #                                       ^^^^^^^ warning: ServiceAccount `fronted` does not exist; did you mean `frontend`?
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
@@ -54,7 +57,7 @@ examples:
       kind: RoleBinding
       metadata: {name: deployer, namespace: test}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: deployer}
-      #                                                                ^^^^^^^^ RoleBinding `deployer` cannot bind Role `deployer` from the other namespace `shop`
+      #                                                                ^^^^^^^^ warning: RoleBinding `deployer` cannot bind Role `deployer` from the other namespace `shop`
       subjects: [{kind: Group, name: developers, apiGroup: rbac.authorization.k8s.io}]
       ---
       apiVersion: rbac.authorization.k8s.io/v1
@@ -69,7 +72,7 @@ examples:
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: metrics}
       #                                                                       ^^^^^^^ info: possible: ClusterRole `metrics` is not defined in any checked file
       subjects: [{kind: ServiceAccount, name: scraper, namespace: monitoring}]
-      #                                       ^^^^^^^ possible: ServiceAccount `scraper` is not defined in any checked file
+      #                                       ^^^^^^^ warning: possible: ServiceAccount `scraper` is not defined in any checked file
     - |
       # The chart has no pods in this namespace, so its other Role there does not suggest that this one is missing.
       # Source: viz/templates/web.yaml
@@ -89,7 +92,7 @@ examples:
       kind: RoleBinding
       metadata: {name: metadata, namespace: mesh}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: extension-metadata}
-      #                                                                ^^^^^^^^^^^^^^^^^^ possible: Role `extension-metadata` is not defined in any checked file
+      #                                                                ^^^^^^^^^^^^^^^^^^ warning: possible: Role `extension-metadata` is not defined in any checked file
     - |
       # A ClusterRole that another application installs.
       apiVersion: rbac.authorization.k8s.io/v1
@@ -122,7 +125,7 @@ examples:
       kind: RoleBinding
       metadata: {name: metadata, namespace: viz}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: extension-metadata}
-      #                                                                ^^^^^^^^^^^^^^^^^^ possible: Role `extension-metadata` is not defined in any checked file
+      #                                                                ^^^^^^^^^^^^^^^^^^ warning: possible: Role `extension-metadata` is not defined in any checked file
     - |
       # An installer binds a role for optional components. The control plane creates its own ServiceAccounts.
       apiVersion: v1

@@ -107,6 +107,7 @@ impl Run {
             .with_clusters(&self.configuration.clusters)
             .with_helm(options.helm_version, &self.values)
             .with_typed_paths(options.are_paths_typed && !is_hook())
+            .exploring_charts(self.configuration.explores_charts())
             .with_variants(variants);
         let linter = if options.isolated {
             linter

@@ -51,6 +51,7 @@ fn check(options: &Options, cache: &RenderCache, results: &ResultCache) -> Resul
     let linter = run
         .linter(options)
         .caching(cache)
+        .with_unsaved(options.buffers.unsaved())
         .with_result_cache(results)
         .with_baseline(baseline.as_ref());
     let report = linter.lint(&run.discovery, &|_| ());

@@ -21,6 +21,7 @@ pub fn survey(options: &Options, format: SurveyFormat, file: Option<&Path>) -> R
     let baseline = super::check::baseline(options, &run.configuration)?;
     let (report, set_surveys) = run
         .linter(options)
+        .exploring_charts(false)
         .with_baseline(baseline.as_ref())
         .observe(
             &run.discovery,

@@ -57,6 +57,8 @@ pub struct Configuration {
     pub fail_on: Option<FailOn>,
     /// Whether the run fails if something could not be checked.
     pub fail_on_gaps: Option<bool>,
+    /// Whether the branches of charts are explored.
+    explore_charts: Option<bool>,
     /// The baseline, relative to this file.
     pub baseline: Option<Word>,
     /// The default target versions of Kubernetes.
@@ -155,6 +157,11 @@ impl Keyed for Configuration {
                 "fail-on-gaps",
                 "Exit with code 1 if something could not be checked, such as a remote base or a chart that is not downloaded. Default: `false`.",
                 |file| &mut file.fail_on_gaps,
+            ),
+            key(
+                "explore-charts",
+                "Also check the branches of your charts that their default values do not reach. Default: `true`.",
+                |file| &mut file.explore_charts,
             ),
             key(
                 "baseline",
@@ -331,6 +338,14 @@ impl Configuration {
         let chain = self.chain();
         let last = |files: &[&Self]| files.iter().rev().find_map(|file| file.fail_on_gaps);
         last(&chain[..self.unrestricted()]) == Some(true) || last(&chain) == Some(true)
+    }
+
+    /// Whether the branches of charts are explored. A file that `enforce` restricts cannot switch that off.
+    #[must_use]
+    pub fn explores_charts(&self) -> bool {
+        let chain = self.chain();
+        let last = |files: &[&Self]| files.iter().rev().find_map(|file| file.explore_charts);
+        last(&chain[..self.unrestricted()]) != Some(false) || last(&chain) != Some(false)
     }
 
     /// Returns the baseline to use: `--baseline`, the default one, or a new file next to the configuration.

@@ -217,6 +217,14 @@ pub(super) fn describe_renderings<'t>(set: &mut ObjectSet<'t>, map: &SourceMap<'
     for text in &map.texts {
         let (rendering, owner) = (text.rendering, text.part.unit.owner.as_ref());
         set.rendered.push(text.source);
+        if owner.is_none() && rendering.chart.is_some() {
+            let spans = seaworthy_project::render::release_names(&rendering.output).into_iter();
+            set.release_names
+                .extend(spans.map(|span| seaworthy_base::span::Location {
+                    source: text.source,
+                    span,
+                }));
+        }
         set.partial
             .extend(rendering.is_partial.then_some(text.source));
         // Rules know which namespace a release can fill, so a missing chart does not hide what is absent elsewhere.
@@ -270,7 +278,7 @@ fn name_namespaces(set: &mut ObjectSet<'_>) {
 }
 
 /// Helm's `# Source: chart/templates/x.yaml` comments.
-struct Templates<'t> {
+pub(super) struct Templates<'t> {
     text: &'t str,
     tree: Option<&'t Tree>,
 }
@@ -279,7 +287,7 @@ struct Templates<'t> {
 pub(super) const SOURCE: &str = "# Source: ";
 
 impl<'t> Templates<'t> {
-    fn new(text: &'t str, tree: &'t Tree) -> Self {
+    pub(super) fn new(text: &'t str, tree: &'t Tree) -> Self {
         let has_one = contains!(text, SOURCE);
         Self {
             text,
@@ -288,7 +296,7 @@ impl<'t> Templates<'t> {
     }
 
     /// The first such comment between the document's beginning and its first key.
-    fn of(&self, document: Document<'_>) -> Option<&'t str> {
+    pub(super) fn of(&self, document: Document<'_>) -> Option<&'t str> {
         let comments = self.tree?.comments();
         let root = document.root()?.span();
         let first = comments.partition_point(|comment| comment.start < document.span().start);

@@ -1,5 +1,6 @@
 //! The pipeline, from the discovered files to a report. `pipeline.rs` has its steps.
 
+mod branches;
 mod cache;
 mod chart_version;
 mod chart_view;
@@ -92,6 +93,7 @@ pub struct Linter<'r> {
     baseline: Option<&'r Baseline>,
     are_paths_typed: bool,
     charts_in: Option<PathBuf>,
+    exploring: branches::Exploring,
     helm_version: HelmVersion,
     values: &'r [(PathBuf, String)],
     cache: Option<&'r RenderCache>,
@@ -149,6 +151,7 @@ struct SetResult {
     /// The selectors that suppressed a finding.
     used: Vec<directives::Used>,
     together: Option<FileSetInfo>,
+    charts: Vec<seaworthy_base::finding::ChartCoverage>,
     /// Each file that a rendering uses, with the name of that rendering.
     users: Vec<(Arc<str>, Arc<str>)>,
 }
@@ -202,6 +205,7 @@ impl<'r> Linter<'r> {
             baseline: None,
             are_paths_typed: false,
             charts_in: None,
+            exploring: branches::Exploring::default(),
             helm_version: HelmVersion::default(),
             values: &[],
             cache: None,
@@ -245,6 +249,20 @@ impl<'r> Linter<'r> {
             values,
             ..self
         }
+    }
+
+    /// Says whether the branches of charts are explored.
+    #[must_use]
+    pub fn exploring_charts(mut self, is_enabled: bool) -> Self {
+        self.exploring.is_enabled = is_enabled;
+        self
+    }
+
+    /// Names the files that an editor has not saved yet. Their charts are not explored.
+    #[must_use]
+    pub fn with_unsaved(mut self, files: Vec<PathBuf>) -> Self {
+        self.exploring.unsaved = files;
+        self
     }
 
     /// Renders what the requested files deploy, without checking it.

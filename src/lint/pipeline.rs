@@ -69,6 +69,7 @@ impl Linter<'_> {
     ) {
         self.history = History::Recording(Default::default());
         let project = self.load(past);
+        self.exploring.skip_unchanged(&project.rendered, today);
         let sets = FileSet::all(self, past, &project.rendered);
         let requested = RequestedPaths::of(past, &project.rendered);
         let (located, _) = self.check(&project, &sets, &requested, &|_| (), &|_, _, _| ());
@@ -196,6 +197,7 @@ impl Linter<'_> {
                 .into_iter()
                 .for_each(|existing| results.add_existing(existing));
         }
+        results.add_branches(self.lint_branches(project, &needed, requested, &charts));
         results.add_included(self.lint_included(project));
         results.add(coverage::unread_coverage(self, project.discovery));
         results.add(SetResult {

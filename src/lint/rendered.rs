@@ -19,6 +19,9 @@ use super::{Input, Linter};
 /// Everything that was rendered in one run.
 pub(super) struct RenderedProject<'p> {
     pub(super) project: &'p Project,
+    pub(super) settings: RenderSettings,
+    /// Has the loaded charts. The linter's own cache replaces it.
+    pub(super) cache: RenderCache,
     pub(super) roots: Vec<(Root, Vec<SetRendering>)>,
     /// With `enforce`: the bases and the charts, each rendered by itself.
     pub(super) included: Vec<SetRendering>,
@@ -102,6 +105,8 @@ impl<'p> RenderedProject<'p> {
     ) -> Self {
         let mut rendered = Self {
             project,
+            settings: RenderSettings::default(),
+            cache: RenderCache::default(),
             roots: Vec::new(),
             included: Vec::new(),
             files: FxHashMap::default(),
@@ -154,6 +159,7 @@ impl<'p> RenderedProject<'p> {
         if linter.is_enforcing() {
             rendered.included = rendered.render_included(&renderer, &candidates);
         }
+        (rendered.settings, rendered.cache) = (settings, own_cache);
         rendered
     }
 

@@ -21,6 +21,8 @@ pub(super) struct ReportBuilder {
     secrets: Secrets,
     /// The findings of enforced rules in files and bases by themselves.
     included: Vec<Finding>,
+    /// The findings in the branches of charts.
+    in_branches: Vec<Finding>,
 }
 
 impl ReportBuilder {
@@ -28,6 +30,7 @@ impl ReportBuilder {
     pub(super) fn add(&mut self, outcome: SetResult) {
         let report = &mut self.report;
         report.sets.extend(outcome.together);
+        report.charts.extend(outcome.charts);
         report.findings.extend(outcome.findings);
         for (file, hashes) in outcome.line_hashes {
             report.line_hashes.entry(file).or_default().extend(hashes);
@@ -57,6 +60,14 @@ impl ReportBuilder {
         }
     }
 
+    /// Adds the results of [`Linter::lint_branches`].
+    pub(super) fn add_branches(&mut self, results: Vec<SetResult>) {
+        for mut result in results {
+            self.in_branches.append(&mut result.findings);
+            self.add(result);
+        }
+    }
+
     /// Whether any finding depends on the objects of other sets.
     pub(super) fn is_anything_missing(&self) -> bool {
         self.report
@@ -80,6 +91,7 @@ impl ReportBuilder {
         findings.extend(unused_ignores::findings(linter));
         merge::merge_rendered(findings, &self.users);
         super::enforce::add_unreported(findings, self.included);
+        super::branches::add_new(findings, self.in_branches);
         findings.sort_by(|left, right| {
             finding_builder::order(left).cmp(&finding_builder::order(right))
         });
@@ -98,6 +110,9 @@ impl ReportBuilder {
         report
             .sets
             .sort_by(|left, right| (&left.set, &left.inputs).cmp(&(&right.set, &right.inputs)));
+        report
+            .charts
+            .sort_by(|left, right| left.path.cmp(&right.path));
         self.secrets.mask(&mut report);
         (report, self.existing)
     }

@@ -250,6 +250,59 @@ fn lint_remote_change(
     outcome
 }
 
+/// Reports the defects that exploring has found in a rendering of a chart, and nothing else.
+pub(super) fn lint_branch(
+    linter: &Linter<'_>,
+    file_set: &FileSet,
+    (inputs, trees): (&[Input], &[Tree]),
+    custom: Arc<CustomKinds>,
+    (rendered, purposes): (&RenderedProject<'_>, &Purposes<'_>),
+) -> SetResult {
+    let map = SourceMap::new(rendered, &file_set.parts, inputs, 0);
+    let mut set = object_set(file_set, inputs, trees);
+    set.custom = custom;
+    describe_renderings(&mut set, &map);
+    let policies = linter.policies_of(inputs, &map);
+    let written = as_written(inputs, trees, &[SourceKind::Origin]);
+    let builder = FindingBuilder::new(
+        linter,
+        inputs,
+        trees,
+        [&set, &written],
+        &policies,
+        (file_set, purposes),
+    );
+    let mut found = violations(
+        linter,
+        &set,
+        &policies,
+        &PendingChanges::of(&[], rendered.project),
+    );
+    found.retain(|(rule, found)| {
+        let text = map.text(found.location.source).map(|text| text.rendering);
+        let branch =
+            text.and_then(|text| Some((text.chart.as_ref()?.branch.as_ref()?, &text.output)));
+        branch.is_some_and(|(branch, output)| {
+            branch.has_defect(&linter.rules[*rule].id, output, found.location.span)
+        })
+    });
+    let mut failures = diagnostics::violations(linter, &map);
+    chart_view::adjust(linter, &map, &set, &mut failures);
+    found.extend(
+        failures
+            .into_iter()
+            .filter(|(rule, found)| linter.enables(&policies, &set, *rule, found)),
+    );
+    let mut outcome = SetResult::default();
+    add_findings(&builder, &set, found, &mut outcome);
+    outcome.used = builder.used();
+    outcome.secrets = Secrets::of([&set, &written], inputs, &map, &outcome);
+    if linter.hashes_lines {
+        outcome.line_hashes = builder.line_hashes(outcome.findings.iter(), &outcome.secrets);
+    }
+    outcome
+}
+
 /// Runs the rules, and drops what does not apply to rendered or unbuilt objects.
 fn violations(
     linter: &Linter<'_>,

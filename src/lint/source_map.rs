@@ -181,6 +181,15 @@ impl<'a> SourceMap<'a> {
                 links = vec![link];
             }
         }
+        if text
+            .rendering
+            .chart
+            .as_ref()
+            .is_some_and(|chart| chart.branch.is_some())
+        {
+            // The values are not the user's, so the template is the place to edit.
+            links.sort_by_key(|link| link.role != OriginRole::Template);
+        }
         let editable = links.iter().find(|link| !text.is_downloaded(link.location));
         let dependency = || {
             text.dependency_entry(links.last()?.location)

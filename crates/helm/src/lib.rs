@@ -10,6 +10,7 @@
 #![forbid(unsafe_code)]
 
 mod archive;
+mod branch;
 mod chart;
 mod context;
 mod error;
@@ -33,15 +34,16 @@ use std::sync::Arc;
 
 use seaworthy_base::span::{RenderedText, Span};
 
+pub use branch::{BranchId, TemplateBranch};
 pub use chart::{Chart, MissingDependency};
 pub use error::{Error, ErrorCause, ErrorKind};
 pub use lint::LintError;
 pub use mistakes::{TemplateMistake, TemplateMistakeKind, TemplateReview};
 pub use remote::{RemoteChart, shell_quoted};
-pub use render::expand;
+pub use render::{TemplateRun, Trial, Trials, ValueRead, expand};
 pub use set::SetKind;
-pub use template::has_varying_call;
-pub use usage::UnmatchedKey;
+pub use template::{KeyStep, ValueKey, ValueKeys, has_varying_call};
+pub use usage::{KeyUsage, UnmatchedKey};
 pub use values::ValuesLayer;
 
 /// The text in place of something that is missing. Rules take it for a variable.

@@ -63,6 +63,12 @@ impl<'a> RenderedFile<'a> {
     }
 }
 
+impl RenderedFile<'_> {
+    pub(super) fn printed(&self) -> &str {
+        &self.text.text
+    }
+}
+
 struct RenderedDocument<'f> {
     file: &'f RenderedFile<'f>,
     range: Range<usize>,

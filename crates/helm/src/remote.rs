@@ -133,7 +133,7 @@ impl super::MissingDependency {
 pub fn shell_quoted(word: &str) -> String {
     if word
         .bytes()
-        .all(|byte| byte.is_ascii_alphanumeric() || b"-_./:+".contains(&byte))
+        .all(|byte| byte.is_ascii_alphanumeric() || b"-_./:+=".contains(&byte))
     {
         word.to_owned()
     } else {

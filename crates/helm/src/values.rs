@@ -32,6 +32,15 @@ impl ValuesLayer {
         }
     }
 
+    /// Values that are written in no file, so that no origin leads to them.
+    #[must_use]
+    pub fn unwritten(text: &str) -> Self {
+        Self {
+            path: None,
+            ..Self::file("", text)
+        }
+    }
+
     /// The argument of `--set` or a similar flag, such as `a.b=1,c=2`.
     #[must_use]
     pub fn set(kind: SetKind, assignments: &str, place: Option<FileSpan>) -> Self {

@@ -32,6 +32,8 @@ pub struct ObjectSet<'t> {
     pub patches: Vec<SourceId>,
     /// The texts that were rendered. Sorted.
     pub rendered: Vec<SourceId>,
+    /// The places at which the template of a chart printed the name of its release. Sorted.
+    pub release_names: Vec<seaworthy_base::span::Location>,
     /// The texts whose objects can differ in the cluster, because of values or patches that are not known here.
     pub partial: Vec<SourceId>,
     /// The index of the GitOps object that applies each source.
@@ -91,6 +93,7 @@ impl<'t> ObjectSet<'t> {
             is_unbuilt: self.is_unbuilt,
             patches: self.patches.clone(),
             rendered: self.rendered.clone(),
+            release_names: self.release_names.clone(),
             partial: self.partial.clone(),
             appliers: appliers.collect(),
             has_gap: self.has_gap,

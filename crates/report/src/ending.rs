@@ -32,6 +32,7 @@ pub(super) fn write_tables(
         write_sets(&report.sets, out)?;
     }
     if view.show.contains(&Show::Coverage) {
+        super::charts::write(&report.charts, out)?;
         write_coverage(&report.coverage, view, out)?;
     }
     Ok(())

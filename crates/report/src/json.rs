@@ -6,8 +6,9 @@ use std::collections::BTreeMap;
 use std::io;
 
 use seaworthy_base::finding::{
-    ApiServerAction, Applicability, Confidence, Coverage, Edit, FileCoverage, Finding, Fix, Hidden,
-    ObjectName, Outcome, Position, Related, Report, ResolvedLocation, Severity, Suppression,
+    ApiServerAction, Applicability, ChartCoverage, Confidence, Edit, FileCoverage, Finding, Fix,
+    Hidden, ObjectName, Outcome, Position, Related, Report, ResolvedLocation, Severity,
+    Suppression,
 };
 use serde::Serialize;
 
@@ -22,7 +23,7 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
     let document = JsonReport {
         version: VERSION,
         findings: finding_rows(report, view).collect(),
-        coverage: coverage_row(&report.coverage),
+        coverage: coverage_row(report),
         summary: summary_row(&Summary::of(report, view)),
     };
     write_json(&document, out)
@@ -190,6 +191,20 @@ struct CoverageRow<'a> {
     objects: usize,
     /// The inputs that were skipped in whole or in part.
     skipped: Vec<SkippedRow<'a>>,
+    /// The charts that the repository maintains.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    charts: Vec<ChartRow<'a>>,
+}
+
+#[derive(Serialize)]
+struct ChartRow<'a> {
+    path: &'a str,
+    branches: usize,
+    reached: usize,
+    /// `path:line` of the others.
+    unreached: Vec<String>,
+    /// Why it was not explored, or not to the end.
+    stopped: Option<&'static str>,
 }
 
 #[derive(Serialize)]
@@ -294,7 +309,8 @@ fn suppression_row(suppression: &Suppression) -> SuppressionRow<'_> {
     }
 }
 
-fn coverage_row(coverage: &Coverage) -> CoverageRow<'_> {
+fn coverage_row(report: &Report) -> CoverageRow<'_> {
+    let coverage = &report.coverage;
     let entries = coverage.entries.iter();
     let skipped =
         entries.filter(|entry| entry.outcome != Outcome::Linted || !entry.reason.is_empty());
@@ -302,6 +318,7 @@ fn coverage_row(coverage: &Coverage) -> CoverageRow<'_> {
         files: coverage.count(Outcome::Linted),
         objects: coverage.objects(),
         skipped: skipped.map(skipped_row).collect(),
+        charts: report.charts.iter().map(chart_row).collect(),
     }
 }
 
@@ -314,5 +331,19 @@ fn skipped_row(entry: &FileCoverage) -> SkippedRow<'_> {
             Outcome::NotChecked => "not-understood",
         },
         reason: &entry.reason,
+    }
+}
+
+fn chart_row(chart: &ChartCoverage) -> ChartRow<'_> {
+    let unreached = chart
+        .unreached
+        .iter()
+        .map(|(path, line)| format!("{path}:{line}"));
+    ChartRow {
+        path: &chart.path,
+        branches: chart.branches,
+        reached: chart.reached(),
+        unreached: unreached.collect(),
+        stopped: chart.stopped,
     }
 }

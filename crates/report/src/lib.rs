@@ -6,6 +6,7 @@
 #![forbid(unsafe_code)]
 
 mod changes;
+mod charts;
 mod checkstyle;
 mod concise;
 mod draw;

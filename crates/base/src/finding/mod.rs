@@ -2,6 +2,7 @@
 
 // `build.rs` also includes this file, and needs the paths.
 mod changes;
+mod chart_coverage;
 mod hidden;
 
 use std::collections::BTreeMap;
@@ -12,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use crate::span::{Location, Span};
 
 pub use changes::*;
+pub use chart_coverage::ChartCoverage;
 pub use hidden::*;
 
 /// The severity of a finding, in ascending order.
@@ -436,6 +438,8 @@ pub struct Report {
     pub findings: Vec<Finding>,
     /// The outcomes of all inputs.
     pub coverage: Coverage,
+    /// How much of each chart was explored, sorted by path.
+    pub charts: Vec<ChartCoverage>,
     /// Every rule that ran, sorted by id.
     pub rules: Vec<RuleInfo>,
     /// The file sets, sorted by name.

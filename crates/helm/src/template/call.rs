@@ -58,6 +58,7 @@ impl<'a> Executor<'a> {
     ) -> Executed<GoValue<'a>> {
         self.depth += 1;
         self.check_limits(scope, pipeline.span)?;
+        let first_read = self.trace.as_ref().map_or(0, |trace| trace.reads.len());
         let mut piped = None;
         for (head, arguments) in pipeline
             .commands
@@ -85,6 +86,7 @@ impl<'a> Executor<'a> {
         }
         let value = piped.unwrap_or_default();
         for variable in &pipeline.variables {
+            self.trace_assignment(scope, *variable, first_read);
             if pipeline.is_assignment {
                 *scope.variable(*variable)? = value;
             } else {
@@ -146,7 +148,17 @@ impl<'a> Executor<'a> {
             ),
         };
         if head.has_fields() {
+            if self.trace.is_some() {
+                self.trace_fields(
+                    scope.source(head.span),
+                    base,
+                    head.fields(scope.unit.text.text),
+                );
+            }
             return self.fields(scope, base, command);
+        }
+        if matches!(head.base, OperandBase::Variable) {
+            self.trace_variable(scope, head.span);
         }
         if command.count() > 0 {
             return Err(scope.fail(
@@ -282,6 +294,9 @@ impl<'a> Executor<'a> {
             _ => {}
         }
         let site = scope.source(span);
+        if self.trace.is_some() {
+            self.trace_call(site, name, &args);
+        }
         let result = (function.run)(&Call {
             heap: self.heap,
             effects: &self.effects,

@@ -59,6 +59,8 @@ pub(crate) struct Executor<'a> {
     pub holes: BTreeSet<u32>,
     /// How many of those decisions matter for what is executed now.
     pub(super) guesses: usize,
+    /// Set to record what the templates read.
+    pub trace: Option<Box<super::Trace>>,
     /// How often a map was changed.
     pub(super) mutations: usize,
     pub(super) heap: &'a Heap,
@@ -87,6 +89,7 @@ impl<'a> Executor<'a> {
             undecided: None,
             holes: BTreeSet::new(),
             guesses: 0,
+            trace: None,
             mutations: 0,
             heap,
             dialect,
@@ -303,6 +306,9 @@ impl<'a> Executor<'a> {
                         && are_blank(&nodes[index + 1..], scope);
                     let mutations = self.mutations;
                     self.guesses += usize::from(value.varies());
+                    if self.trace.is_some() && !value.is_unknown() {
+                        self.trace_branch(scope.source(branch.pipeline.span), value.is_true());
+                    }
                     flow = match node {
                         _ if value.is_unknown() => {
                             self.unknowns += 1;

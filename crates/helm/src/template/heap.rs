@@ -180,6 +180,8 @@ impl Heap {
             kind: Cell::new(kind),
             heap: self,
             is_incomplete: Cell::new(false),
+            key: Cell::new(None),
+            is_copy: Cell::new(false),
             entries: RefCell::new(entries),
         })
     }
@@ -227,6 +229,9 @@ impl Heap {
             }),
         );
         copy.is_incomplete.set(map.is_incomplete.get());
+        copy.key.set(map.key.get());
+        copy.is_copy
+            .set(map.key.get().is_some() || map.get("Template").is_some());
         copy
     }
 }

@@ -58,6 +58,10 @@ pub(crate) struct GoMap<'a> {
     pub kind: Cell<MapKind>,
     /// Whether the defaults of a missing dependency belong here, so that an absent key is unknown.
     pub is_incomplete: Cell<bool>,
+    /// Its place in the values, if a [`super::Trace`] is kept.
+    pub(super) key: Cell<Option<super::ValueKey>>,
+    /// Whether it is a copy of the mapping at that place.
+    pub(super) is_copy: Cell<bool>,
     pub(super) heap: &'a Heap,
     pub(super) entries: RefCell<HeapVec<'a, GoMapEntry<'a>>>,
 }

@@ -2,6 +2,7 @@
 
 mod analysis;
 mod misplaced;
+mod key_usage;
 mod reads;
 
 use seaworthy_base::budget::Budget;
@@ -11,6 +12,7 @@ use super::template::{WrittenContent, WrittenEntry, WrittenValue};
 use super::{Chart, FileSpan, ValuesLayer};
 use reads::{ANY, KeyId, ROOT};
 
+pub use key_usage::KeyUsage;
 pub(super) use reads::ValueReads;
 
 /// Upper limit for the results per values file, each of which needs a search for similar keys.

@@ -37,6 +37,10 @@ pub(crate) struct ReadKey {
     /// Whether a template allows for its absence.
     pub is_tested: bool,
     pub first_use: Option<FileSpan>,
+    /// The texts that a template compares it with.
+    pub choices: Vec<Box<str>>,
+    /// If a template loops over it: the most variables that such a loop has.
+    pub loop_variables: Option<usize>,
 }
 
 impl ValueReads {

@@ -3,8 +3,9 @@
 use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
-use seaworthy_base::budget::MAX_COMPARED;
+use seaworthy_base::budget::{MAX_COMPARED, MAX_COMPARED_EACH};
 use seaworthy_base::value::{near, placeholder};
+use seaworthy_yaml::Node;
 
 use super::index::HashIndex;
 use super::{Graph, may_share_namespace, pods, products};
@@ -165,6 +166,34 @@ impl<'s, 't> Graph<'s, 't> {
         } else {
             witness.map_or(MissingReason::Unknown, MissingReason::Outlier)
         }
+    }
+
+    /// Whether only this release could create the object that `name` refers to, because the name contains that of the release.
+    ///
+    /// That is not certain if an operator runs in the namespace, or if a role of the chart lets a pod create such objects.
+    #[must_use]
+    pub fn is_own_name(self, (index, name): (usize, Node<'t>), wanted: ObjectRef<'_>) -> bool {
+        let (source, span) = (self.set.objects[index].source, name.span());
+        let names = &self.set.release_names;
+        let next = names
+            .get(names.partition_point(|at| (at.source, at.span.start) < (source, span.start)));
+        let may_create = |rule: Node<'_>| {
+            let lists = |field, word: &str| {
+                rule.items_at(field)
+                    .any(|item| item.text() == "*" || item.text() == word)
+            };
+            lists("verbs", "create")
+                && lists("resources", &format!("{}s", wanted.kind.to_lowercase()))
+        };
+        let roles = ["Role", "ClusterRole"]
+            .into_iter()
+            .flat_map(|kind| self.of_kind(("rbac.authorization.k8s.io", kind), None));
+        next.is_some_and(|at| at.source == source && span.contains(at.span))
+            && self.proof_of_absence(wanted.namespace, Some(index)) != MissingReason::Unknown
+            && !roles
+                .take(MAX_COMPARED_EACH)
+                .flat_map(|(_, role)| role.root.items_at("rules"))
+                .any(may_create)
     }
 
     /// Whether the configuration declares the set to be the whole cluster, and all of it could be read.

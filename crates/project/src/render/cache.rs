@@ -16,6 +16,7 @@ use super::Rendering;
 pub struct RenderCache {
     pub(super) renderings: Memo<Rendering>,
     pub(super) charts: Memo<Result<Chart, seaworthy_helm::Error>>,
+    pub(super) explorations: Memo<super::Exploration>,
 }
 
 impl RenderCache {
@@ -23,6 +24,7 @@ impl RenderCache {
     pub fn evict_unused(&self) {
         self.renderings.evict_unused();
         self.charts.evict_unused();
+        self.explorations.evict_unused();
     }
 }
 

@@ -43,6 +43,8 @@ pub struct ChartInfo {
     pub empty_resources: Vec<(String, Location)>,
     /// The locations of the errors in branches that this rendering does not reach.
     pub unreached: Vec<Location>,
+    /// Set if the values were made to reach a broken branch.
+    pub branch: Option<super::BrokenBranch>,
     /// The dependencies that are not downloaded.
     pub missing: Vec<seaworthy_helm::MissingDependency>,
 }

@@ -16,6 +16,9 @@ use super::template_findings;
 use super::walk::GitOpsWalk;
 use super::{Candidate, Renderer, Rendering, Repositories, Resource, Root, StartKind, paths};
 
+/// The name of the release for a chart by itself. It is short, so that names derived from it are not too long only because of it.
+pub const RELEASE_NAME: &str = "release";
+
 /// Upper limit for the files in `ci/` that are rendered.
 const MAX_CI_FILES: usize = 100;
 
@@ -267,9 +270,8 @@ impl Renderer<'_> {
         budget: &Budget,
         rendering: &mut Rendering,
     ) {
-        // A short name, so that names derived from it are not too long only because of it.
         let mut release = Release {
-            name: "release".to_owned(),
+            name: RELEASE_NAME.to_owned(),
             include_crds: variant.includes_crds,
             ..Release::default()
         };
@@ -388,7 +390,7 @@ fn keep_used_files(output: &mut RenderedText, variant: ChartVariant<'_>) {
 }
 
 /// Keeps the texts of the files that the output has from archives.
-fn keep_archived(rendering: &mut Rendering, chart: &Chart) {
+pub(super) fn keep_archived(rendering: &mut Rendering, chart: &Chart) {
     let archived = rendering
         .output
         .files
@@ -457,7 +459,7 @@ fn add_errors(
     lacking.is_some()
 }
 
-fn locate(output: &mut RenderedText, place: &FileSpan) -> Location {
+pub(super) fn locate(output: &mut RenderedText, place: &FileSpan) -> Location {
     Location {
         source: output.add_file(&place.path),
         span: place.span,

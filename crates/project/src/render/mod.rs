@@ -4,6 +4,7 @@
 //! project, and follows the Flux and Argo CD objects that it finds in the results.
 
 mod argo;
+mod branches;
 mod cache;
 mod chart;
 mod chart_findings;
@@ -35,11 +36,14 @@ use serde::Deserialize;
 
 use job::{Job, JobInputs};
 
+pub use branches::{
+    BrokenBranch, Defect, Exploration, Inspect, Inspection, TemplateText, release_names,
+};
 pub use cache::{Memo, RenderCache};
 pub use chart_findings::{ChartInfo, RENDER_FAILED};
 pub use chart_lint::LINT_FAILED;
 pub use environments::Environments;
-pub use local_chart::ValuesFile;
+pub use local_chart::{RELEASE_NAME, ValuesFile};
 pub use paths::ancestors;
 pub use repositories::Repositories;
 pub use resource::{Resource, Resources};

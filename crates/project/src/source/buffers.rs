@@ -48,6 +48,16 @@ impl Buffers {
         self.0.get(&resolved(path)).map(|text| &**text)
     }
 
+    /// Returns the files whose text differs from that on disk.
+    #[must_use]
+    pub fn unsaved(&self) -> Vec<PathBuf> {
+        let changed = self
+            .0
+            .iter()
+            .filter(|(path, text)| read_file(path).ok().as_deref() != Some(text));
+        changed.map(|(path, _)| path.clone()).collect()
+    }
+
     /// Returns the files that were never saved.
     pub(super) fn new_files(&self) -> Vec<PathBuf> {
         let paths = self.0.keys();

@@ -5,6 +5,9 @@ use super::{
     Terms,
 };
 
+/// Upper limit for the choices of one key.
+const MAX_CHOICES: usize = 16;
+
 impl<'c> Analysis<'c> {
     /// `args` are the values of `operands`, followed by the piped value.
     pub(super) fn call(
@@ -53,6 +56,16 @@ impl<'c> Analysis<'c> {
                 "deepCopy" | "mustDeepCopy" | "omit" | "unset" | "compact" | "rest" | "reverse",
                 [value, ..],
             ) => value.clone(),
+            ("eq" | "ne" | "has" | "contains", _) => {
+                self.note_choices(name, &args.concat());
+                self.use_whole(&args.concat())
+            }
+            // The result can still be compared with a choice.
+            ("toString" | "lower" | "trim", [value]) => {
+                let other = self.use_whole(value);
+                let keys = value.iter().filter(|term| matches!(term, Term::Key(_)));
+                keys.copied().chain(other).collect()
+            }
             ("concat", _) => args.concat(),
             ("first" | "last", [list]) => self.field(list, ANY),
             ("list" | "tuple", _) => {
@@ -98,6 +111,32 @@ impl<'c> Analysis<'c> {
                 changed
             }
             _ => self.use_whole(&args.concat()),
+        }
+    }
+
+    /// Notes the texts among the arguments of a comparison as choices of the keys among them.
+    fn note_choices(&mut self, function: &str, terms: &[Term<'c>]) {
+        let in_lists = terms.iter().flat_map(|term| match term {
+            Term::Dict(id) => &self.state.dicts[*id][..],
+            _ => &[],
+        });
+        let all = terms.iter().chain(in_lists.map(|(_, item)| item));
+        let texts = all.filter_map(|term| match term {
+            Term::Str(text) if !text.is_empty() => Some(*text),
+            _ => None,
+        });
+        // `contains "NodePort"` tests a choice, but `contains "sha256:"` tests a part of a text.
+        let texts =
+            texts.filter(|text| function != "contains" || text.chars().all(char::is_alphanumeric));
+        let texts: Vec<_> = texts.take(MAX_CHOICES).collect();
+        for term in terms {
+            let Term::Key(key) = term else { continue };
+            let choices = &mut self.reads[*key].choices;
+            for text in &texts {
+                if choices.len() < MAX_CHOICES && choices.iter().all(|known| **known != **text) {
+                    choices.push((*text).into());
+                }
+            }
         }
     }
 

@@ -345,6 +345,12 @@ impl<'c> Analysis<'c> {
         {
             (*cursor, self.state.looks_up_paths) = (Vec::new(), true);
         }
+        for term in over {
+            if let Term::Key(key) = term {
+                let most = &mut self.reads[*key].loop_variables;
+                *most = (*most).max(Some(branch.pipeline.variables.len()));
+            }
+        }
         let item = self.field(over, ANY);
         for (variable, terms) in branch
             .pipeline

@@ -1,5 +1,7 @@
 //! The steps of `helm template`, in Helm's order.
 
+mod trial;
+
 use std::cell::RefCell;
 use std::cmp::Reverse;
 use std::hash::BuildHasher;
@@ -19,6 +21,8 @@ use super::template::{
     TracedText, WrittenValue,
 };
 use super::{Chart, ChartOutput, Error, ErrorCause, ErrorKind, Release};
+
+pub use trial::{TemplateRun, Trial, Trials, ValueRead};
 
 /// Enough for the deepest nesting that the engine allows, even without optimization. Only the part in use takes memory.
 const STACK_BYTES: usize = 64 << 20;
@@ -46,12 +50,7 @@ impl Chart {
                 heap: &heap,
                 paths,
             };
-            let mut run = RenderRun {
-                context: &context,
-                rendering: ChartOutput::default(),
-                templates: Vec::new(),
-                crds: Vec::new(),
-            };
+            let mut run = RenderRun::new(&context);
             let rendered = run.render();
             let charged = heap.charge(budget).map_err(Error::from);
             run.rendering.errors.extend(rendered.and(charged).err());
@@ -129,8 +128,18 @@ struct RenderRun<'r, 'a> {
     crds: Vec<(String, usize)>,
 }
 
-impl<'a> RenderRun<'_, 'a> {
-    fn render(&mut self) -> Result<(), Error> {
+impl<'r, 'a> RenderRun<'r, 'a> {
+    fn new(context: &'r Context<'a>) -> Self {
+        Self {
+            context,
+            rendering: ChartOutput::default(),
+            templates: Vec::new(),
+            crds: Vec::new(),
+        }
+    }
+
+    /// Merges the values and parses the templates. Returns the engine and the values.
+    fn prepare(&mut self) -> Result<(Executor<'a>, &'a GoMap<'a>), Error> {
         let (context, chart) = (self.context, self.context.chart);
         if chart.is_library() && !chart.allows_gaps {
             return Err(Error::new(
@@ -170,6 +179,12 @@ impl<'a> RenderRun<'_, 'a> {
         engine.has_missing_templates = !self.rendering.output.gaps.is_empty();
         engine.has_variables = context.release.has_variables;
         self.parse(&mut engine)?;
+        Ok((engine, values))
+    }
+
+    fn render(&mut self) -> Result<(), Error> {
+        let (context, chart) = (self.context, self.context.chart);
+        let (mut engine, _) = self.prepare()?;
         let mut files = Vec::new();
         for template in std::mem::take(&mut self.templates) {
             // Helm executes `NOTES.txt` and then drops its output, so a `fail` in it still stops the rendering.
@@ -434,7 +449,7 @@ impl<'a> RenderRun<'_, 'a> {
             {
                 self.rendering.errors.push(error);
             }
-            if kind != ErrorKind::Required {
+            if kind != ErrorKind::Required || engine.trace.is_some() {
                 break;
             }
         }
