@@ -6,13 +6,14 @@
 //! | layer | modules | purpose |
 //! |---|---|---|
 //! | 2 | [`cli`] [`commands`] | flags to options, options to an exit code |
-//! | 1 | [`lint`] [`survey`] [`server`] | the pipeline from sources to a report; the production-readiness report; the language server |
+//! | 1 | [`lint`] [`survey`] [`server`] `download` | the pipeline from sources to a report; the production-readiness report; the language server; `helm`, `git` and `curl` |
 //! | 0 | [`config`] [`suppress`] [`explain`] [`import`] `fixer` | configuration; suppressions; rule pages; the settings of other linters; applying fixes |
 #![forbid(unsafe_code)]
 
 pub mod cli;
 pub mod commands;
 pub mod config;
+mod download;
 pub mod explain;
 mod fixer;
 pub mod import;

@@ -21,7 +21,7 @@ fn main() -> ExitCode {
         Ok(Invocation::Import(importing)) => commands::import(&importing),
         Ok(Invocation::Render(options)) => commands::render(&options),
         Ok(Invocation::Server) => commands::server(),
-        Ok(Invocation::Charts(options)) => commands::charts(&options),
+        Ok(Invocation::Download(options)) => commands::download(&options),
         Ok(Invocation::Init) => commands::init(),
         Ok(Invocation::Print(text)) => commands::print(&text),
         Err(failure) => Ok(failure.print()),

@@ -10,7 +10,7 @@ use walkdir::WalkDir;
 /// The layers of `src/`, lowest first. The table in `src/lib.rs` describes them.
 const LAYERS: &[&[&str]] = &[
     &["config", "explain", "fixer", "import", "suppress"],
-    &["lint", "survey", "server"],
+    &["lint", "survey", "server", "download"],
     &["cli", "commands"],
 ];
 

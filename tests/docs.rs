@@ -94,7 +94,7 @@ fn commands(line: &str) -> Vec<Vec<&str>> {
             "import",
             "init",
             "render",
-            "charts",
+            "download",
             "server",
         ];
         words[0].ends_with("seaworthy") && known.contains(&words[1])

@@ -13,6 +13,7 @@ mod corpus;
 mod coverage;
 mod custom_resources;
 mod docs;
+mod download;
 mod fix;
 mod gitops;
 mod helm;

@@ -19,6 +19,7 @@ const CHAPTERS: &[(&str, &[(&str, &str)])] = &[
         &[
             ("Quick start", "start"),
             ("Helm charts", "helm"),
+            ("Download charts and bases", "downloads"),
             ("Run in CI and hooks", "ci"),
             ("Start with a baseline", "baseline"),
             ("Suppress a finding", "suppress"),

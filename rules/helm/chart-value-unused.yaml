@@ -13,6 +13,8 @@ docs: |
   The rule follows every branch of every template, including those that the current values disable. It does not report keys below
   a value that is passed on whole, as with `toYaml`.
   It also skips keys that hold a YAML anchor, and the values of a missing dependency.
+
+  `dropped` needs `--since` or `--diff-base`. It reports a key that a downloaded chart no longer reads after an upgrade.
 links:
   - https://github.com/helm/helm/issues/6422
 cases:
@@ -23,6 +25,8 @@ cases:
   unread:
     severity: info
     help: remove the key, or read it in a template
+  dropped:
+    help: look for its replacement in the release notes of the new version
 
 examples:
   bad:

@@ -47,7 +47,7 @@ pub(crate) fn check(context: &WorkloadContext) {
 }
 
 /// A volume on a network file system.
-struct Remote<'t> {
+struct NetworkVolume<'t> {
     /// Its location in the pod.
     mark: Anchor<'static, 't>,
     /// The evidence that it is a network file system.
@@ -55,7 +55,7 @@ struct Remote<'t> {
     how: String,
 }
 
-impl<'t> Remote<'t> {
+impl<'t> NetworkVolume<'t> {
     fn violation(
         self,
         context: &WorkloadContext<'_, 't>,
@@ -79,11 +79,11 @@ fn remote<'s, 't>(
     context: &WorkloadContext<'s, 't>,
     workload: Workload<'s, 't>,
     volume: &str,
-) -> Option<Remote<'t>> {
+) -> Option<NetworkVolume<'t>> {
     let written = workload.pod.volume(volume);
     for source in ["nfs", "azureFile"] {
         if let Some(source) = written.and_then(|volume| volume.get(source)) {
-            return Some(Remote {
+            return Some(NetworkVolume {
                 mark: Anchor::Key(source),
                 label: None,
                 how: "on a network file system".to_owned(),
@@ -103,7 +103,7 @@ fn remote_volume<'t>(
     context: &WorkloadContext<'_, 't>,
     claim: Claim<'t>,
     mark: Node<'t>,
-) -> Option<Remote<'t>> {
+) -> Option<NetworkVolume<'t>> {
     let name = claim.spec.get("volumeName")?.text();
     let (index, volume) = context
         .graph()
@@ -113,7 +113,7 @@ fn remote_volume<'t>(
         Kind::Scalar => Anchor::Value(source),
         _ => Anchor::Key(source),
     };
-    Some(Remote {
+    Some(NetworkVolume {
         mark: Anchor::Value(mark),
         label: Some(label_in(context, index, of, "network file system")),
         how: format!("on the network file system `{name}`"),
@@ -124,7 +124,7 @@ fn remote_class<'t>(
     context: &WorkloadContext<'_, 't>,
     claim: Claim<'t>,
     mark: Node<'t>,
-) -> Option<Remote<'t>> {
+) -> Option<NetworkVolume<'t>> {
     let class = context.graph().storage_class(claim)?;
     if !is_of(&class, VolumeTrait::NetworkFileSystem) {
         return None;
@@ -139,7 +139,7 @@ fn remote_class<'t>(
             "provisions network file systems",
         )
     });
-    Some(Remote {
+    Some(NetworkVolume {
         mark: Anchor::Value(mark),
         label,
         how: format!("in the network file class `{}`", class.name),

@@ -63,6 +63,13 @@ pub(super) struct CheckArgs {
     #[arg(long, value_name = "REV", conflicts_with_all = ["since", "write_baseline"])]
     diff_base: Option<String>,
 
+    /// First download the charts, remote bases and Git repositories that the check needs.
+    #[arg(long)]
+    download: bool,
+
+    #[command(flatten)]
+    network: super::download::NetworkFlags,
+
     /// Exit with code 1 if a finding has this severity or higher [default: error; warning with `--since` or `--diff-base`].
     #[arg(long, value_parser = choice::<FailOn>(), value_name = "SEVERITY")]
     fail_on: Option<FailOn>,
@@ -191,6 +198,7 @@ impl CheckArgs {
                 .then_some(Applicability::Unsafe)
                 .or((self.fix || self.diff).then_some(Applicability::Safe)),
             diff: self.diff,
+            download: self.download.then(|| self.network.into()),
             is_default_path: self.paths.is_empty(),
             paths: if self.paths.is_empty() {
                 vec![".".into()]

@@ -2,6 +2,7 @@
 
 mod check;
 mod choices;
+mod download;
 mod helm;
 mod render;
 
@@ -25,8 +26,8 @@ use choices::choice;
 pub enum Invocation {
     /// Check manifests.
     Check(Box<config::Options>),
-    /// Print the commands that download charts.
-    Charts(Box<config::Options>),
+    /// Download what a check needs.
+    Download(Box<config::Options>),
     /// Print rendered objects.
     Render(Box<config::RenderOptions>),
     /// Write one page about a platform.
@@ -92,11 +93,7 @@ pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Invocation
         }),
         Command::Render(render) => Invocation::Render(Box::new(render.into_options())),
         Command::Server => Invocation::Server,
-        Command::Charts { paths, rules } => Invocation::Charts(Box::new(config::Options {
-            paths,
-            rules: rules.into(),
-            ..config::Options::default()
-        })),
+        Command::Download(download) => Invocation::Download(Box::new(download.into_options())),
         Command::Init => Invocation::Init,
         Command::Completions { shell } => {
             let mut script = Vec::new();
@@ -213,14 +210,9 @@ enum Command {
     /// Print the objects of a chart or kustomization, or those that a Flux or Argo CD object deploys
     #[command(after_help = render::AFTER_RENDER)]
     Render(Box<render::Render>),
-    /// Print the `helm` commands that download missing charts; run them with `seaworthy charts | sh`
-    Charts {
-        /// Files or directories whose charts are needed
-        #[arg(default_value = ".")]
-        paths: Vec<PathBuf>,
-        #[command(flatten)]
-        rules: RuleSourceArgs,
-    },
+    /// Download the charts, remote bases and Git repositories that a check needs.
+    #[command(after_help = download::AFTER_DOWNLOAD)]
+    Download(Box<download::DownloadArgs>),
     /// Write a one-page production-readiness report for a cluster.
     ///
     /// The report covers installation, control plane, monitoring, backup, registry, CI and Git, storage, Ceph, debugging and

@@ -20,6 +20,9 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     let (configuration, discovery) = (&run.configuration, &run.discovery);
     let is_sarif = |output: &Output| output.format == Format::Sarif;
     let cache = seaworthy_project::render::RenderCache::default();
+    if options.download.is_some() {
+        super::download::download_for(options, &run, &cache)?;
+    }
     let accepted = baseline.as_ref().filter(|_| !options.write_baseline);
     let linter = run.linter(options).caching(&cache).with_baseline(accepted);
     let mut linter = linter.hashing_lines(options.outputs.iter().any(is_sarif));
@@ -40,7 +43,7 @@ pub fn check(options: &Options) -> Result<u8, Error> {
         .sources
         .iter()
         .filter(|source| source.is_requested);
-    let progress = Progress::new(options.progress && !options.quiet, asked.count());
+    let progress = Progress::new(options, "checking", asked.count(), "files");
     let mut report = linter.lint(discovery, &|sources| progress.advance(sources));
     progress.finish();
     if options.write_baseline {

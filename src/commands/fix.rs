@@ -108,9 +108,7 @@ fn roots(paths: &[PathBuf]) -> Vec<PathBuf> {
 }
 
 fn protection(file: &Path, text: &str, roots: &[PathBuf]) -> Option<&'static str> {
-    let is_internal = file
-        .iter()
-        .any(|name| name == ".git" || name == ".seaworthy");
+    let is_internal = file.iter().any(|name| name == ".git");
     if is_internal || !roots.iter().any(|root| file.starts_with(root)) {
         return Some("the file is outside the project");
     }

@@ -1,7 +1,7 @@
 //! The commands, one per file. Each takes plain options and returns an exit code.
 
-mod charts;
 mod check;
+mod download;
 mod error;
 mod explain;
 mod fix;
@@ -28,8 +28,8 @@ use std::path::Path;
 use seaworthy_project::source::{confine_named, shown};
 use seaworthy_report::{Format, LogSafe, visible};
 
-pub use charts::charts;
 pub use check::check;
+pub use download::download;
 pub use error::Error;
 use error::fail;
 pub use explain::explain;

@@ -67,9 +67,7 @@ pub(super) fn read_values(file: &Path) -> Result<String, Error> {
 /// Prints the error as Helm does, so that scripts can use either program.
 fn refuse(error: &seaworthy_helm::Error) -> u8 {
     if error.kind == ErrorKind::MissingDependency {
-        super::terminal::print_stderr(
-            "`seaworthy charts` prints the commands that download dependencies",
-        );
+        super::terminal::print_stderr("run `seaworthy download` to get the dependencies");
     }
     super::terminal::print_stderr(format_args!("Error: {error}"));
     FOUND

@@ -53,12 +53,10 @@ pub(super) fn lint_past(
     past: &Arc<GitSnapshot>,
 ) -> Result<(), Error> {
     let discovery = source::discover_snapshot(&run.projects, &options.paths, &run.excludes, past);
-    linter.lint_past(
-        &discovery.map_err(fail)?,
-        past,
-        name(options),
-        &run.discovery.project,
-    );
+    let (discovery, today) = (discovery.map_err(fail)?, &run.discovery.project);
+    linter.lint_past(&discovery, past, name(options), today);
+    let logins = super::download::logins(options, &discovery.project)?;
+    today.downloads.reset(logins);
     past.trouble().map_or(Ok(()), |trouble| Err(fail(trouble)))
 }
 

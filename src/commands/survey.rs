@@ -17,7 +17,7 @@ use crate::survey::{self, Screen, Survey, SurveyFormat, Verdict};
 pub fn survey(options: &Options, format: SurveyFormat, file: Option<&Path>) -> Result<u8, Error> {
     crate::lint::use_threads(options.jobs).map_err(fail)?;
     let run = Run::of(options)?;
-    let progress = Progress::new(options.progress, run.discovery.sources.len());
+    let progress = Progress::new(options, "checking", run.discovery.sources.len(), "files");
     let baseline = super::check::baseline(options, &run.configuration)?;
     let (report, set_surveys) = run
         .linter(options)

@@ -7,7 +7,7 @@ use std::time::Duration;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use seaworthy_report::{Format, LogSafe, View, visible};
 
-use crate::config::{Color, ConfigError};
+use crate::config::{Color, ConfigError, Options};
 
 /// Whether to use color. Honors `NO_COLOR`, `CLICOLOR`, `CLICOLOR_FORCE`, `FORCE_COLOR` and `TERM=dumb`.
 pub(super) fn uses_color(color: Color) -> bool {
@@ -51,15 +51,26 @@ pub(super) struct Progress(Option<ProgressBar>);
 const PROGRESS_DELAY: Duration = Duration::from_millis(500);
 
 impl Progress {
-    pub(super) fn new(wanted: bool, sources: usize) -> Self {
-        if !wanted || !io::stderr().is_terminal() {
+    /// A bar such as `checking … 3/9 files`.
+    pub(super) fn new(options: &Options, verb: &str, sources: usize, unit: &str) -> Self {
+        if !options.progress || options.quiet || !io::stderr().is_terminal() {
             return Self(None);
         }
         let bar = ProgressBar::with_draw_target(Some(sources as u64), ProgressDrawTarget::hidden());
-        if let Ok(style) = ProgressStyle::with_template("checking {bar:30} {pos}/{len} files") {
+        if let Ok(style) =
+            ProgressStyle::with_template(&format!("{verb} {{bar:30}} {{pos}}/{{len}} {unit}"))
+        {
             bar.set_style(style);
         }
         Self(Some(bar))
+    }
+
+    /// Shows the bar immediately, for work that waits for others.
+    pub(super) fn show(&self) {
+        if let Some(bar) = &self.0 {
+            bar.set_draw_target(ProgressDrawTarget::stderr());
+            bar.tick();
+        }
     }
 
     /// Records that more sources are done.

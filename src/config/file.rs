@@ -7,7 +7,7 @@ use std::sync::Arc;
 use seaworthy_api::UserSchemas;
 use seaworthy_base::files::Locator;
 use seaworthy_base::finding::{Problem, Severity};
-use seaworthy_base::value::Version;
+use seaworthy_base::value::{Version, glob};
 use seaworthy_model::{Cluster, External};
 use seaworthy_project::source::{
     ExcludeError, Excludes, Globs, is_within, nearest, relative_path, shown,
@@ -47,6 +47,10 @@ pub struct Configuration {
     pub custom_rules: Vec<RuleDirectory>,
     /// The allowed image registries.
     pub registries: Vec<Arc<str>>,
+    /// The hosts that downloads can use.
+    download_hosts: Option<Vec<Arc<str>>>,
+    /// The addresses for which a pull request can use the logins of the machine.
+    download_logins: Vec<Arc<str>>,
     /// The paths to skip.
     pub exclude: Vec<Glob>,
     /// What files are for.
@@ -132,6 +136,16 @@ impl Keyed for Configuration {
                 "registries",
                 "The allowed prefixes of image names. This is the default for the parameter `allowed` of `image-registry-not-allowed`.",
                 |file| &mut file.registries,
+            ),
+            key(
+                "download-hosts",
+                "The only hosts to [download](downloads.md) from, with `*` as a wildcard. If several files set it, a host must be in each list. Default: all hosts.",
+                |file| &mut file.download_hosts,
+            ),
+            key(
+                "download-logins",
+                "Addresses such as `registry.example/charts` below which [`--diff-base` uses your logins](downloads.md#pull-requests), even if the base does not name them. It applies only in the file of `--config`.",
+                |file| &mut file.download_logins,
             ),
             key(
                 "exclude",
@@ -346,6 +360,24 @@ impl Configuration {
         let chain = self.chain();
         let last = |files: &[&Self]| files.iter().rev().find_map(|file| file.explore_charts);
         last(&chain[..self.unrestricted()]) != Some(false) || last(&chain) != Some(false)
+    }
+
+    /// Whether every `download-hosts` lists a host.
+    #[must_use]
+    pub fn allows_host(&self, host: &str) -> bool {
+        let lists = self.chain().into_iter();
+        let is_listed = |own: &Arc<str>| glob::matches(&own.to_lowercase(), host);
+        lists
+            .filter_map(|file| file.download_hosts.as_ref())
+            .all(|hosts| hosts.iter().any(is_listed))
+    }
+
+    /// Returns the `download-logins` of all files.
+    #[must_use]
+    pub fn download_logins(&self) -> Vec<String> {
+        let chain = self.chain().into_iter();
+        let logins = chain.flat_map(|file| &file.download_logins);
+        logins.map(ToString::to_string).collect()
     }
 
     /// Returns the baseline to use: `--baseline`, the default one, or a new file next to the configuration.

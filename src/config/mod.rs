@@ -31,8 +31,8 @@ pub use file::Configuration;
 pub use find::ConfigError;
 pub use names::UnknownWord;
 pub use options::{
-    Color, ImportOptions, Listing, Options, Output, Page, RenderOptions, RuleSource,
-    ValuesArgument, format_for_here, since_for_here,
+    Color, ImportOptions, Listing, NetworkOptions, Options, Output, Page, RenderOptions,
+    RuleSource, ValuesArgument, format_for_here, since_for_here,
 };
 pub use overrides::{Day, Ignore, Override};
 pub use policy::{AcceptedWord, IgnoreEntry, Policy, ViolationContext};

@@ -36,6 +36,8 @@ pub struct Options {
     pub fail_on: Option<FailOn>,
     /// The commit to compare with. Without it, all findings are reported.
     pub since: Option<Since>,
+    /// How to download what the check needs. Without it, only the cache is used.
+    pub download: Option<NetworkOptions>,
     /// Globs of paths to skip.
     pub exclude: Vec<String>,
     /// Target versions that replace those of the configuration; can be empty.
@@ -78,6 +80,15 @@ pub struct Options {
     pub quiet: bool,
     /// Whether to show a progress bar.
     pub progress: bool,
+}
+
+/// The flags that affect downloads.
+#[derive(Clone, Copy, Debug)]
+pub struct NetworkOptions {
+    /// Whether addresses without encryption are allowed.
+    pub plain_http: bool,
+    /// The time that one program can take.
+    pub timeout: std::time::Duration,
 }
 
 /// The sources of settings and custom rules.

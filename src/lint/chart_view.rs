@@ -1,5 +1,6 @@
 //! Decides which violations in a rendered chart concern its author, and which its user.
 
+use seaworthy_base::files::is_download;
 use seaworthy_base::finding::{
     Concern, FilePurpose, Label, Purpose, RuleClass, Severity, Variance, Violation,
 };
@@ -93,7 +94,14 @@ pub(super) fn purpose(
     violation: &Violation,
     node: Option<Node<'_>>,
 ) -> Option<FilePurpose> {
-    let (text, chart) = chart_at(map, violation)?;
+    let text = map.owner(violation.location.source)?;
+    let Some(chart) = &text.rendering.chart else {
+        text.rendering.downloads.first_key_value()?;
+        let download = text
+            .path(map.resolve(violation.location))
+            .filter(|path| is_download(path))?;
+        return Some(purposes.file_purpose(download, ""));
+    };
     let at = |purpose, because, location: Location| {
         let before = text.text_at(Location {
             span: Span {

@@ -12,6 +12,7 @@ use seaworthy_project::source::{GitSnapshot, Project, resolved};
 use super::chart_version::VersionCheck;
 use super::object_index::ObjectIndex;
 use super::rendered::{PartKey, RenderedProject, SetRendering};
+use super::upgrades::ChartUpgrades;
 use super::{Linter, Loaded, coverage, history};
 use crate::config;
 
@@ -23,6 +24,7 @@ pub(super) struct BaseResult {
     snapshot: Arc<GitSnapshot>,
     pub(super) project: Arc<Project>,
     pub(super) versions: VersionCheck,
+    pub(super) upgrades: ChartUpgrades,
     /// All findings, whether they are hidden or not.
     findings: Vec<Finding>,
     objects: ObjectIndex,
@@ -70,6 +72,7 @@ impl BaseResult {
             snapshot: snapshot.clone(),
             project: past.discovery.project.clone(),
             versions: VersionCheck::new(&past.rendered, today),
+            upgrades: ChartUpgrades::new(&past.rendered),
             built: past
                 .rendered
                 .parts()

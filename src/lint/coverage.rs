@@ -1,7 +1,9 @@
 //! Records for each input whether it was checked, and if not, why.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use seaworthy_base::files::Download;
 use seaworthy_base::finding::{
     ApiServerAction, Concern, Confidence, Excerpt, Facts, FileCoverage, Finding, Outcome, Position,
     ResolvedLocation, Severity,
@@ -45,9 +47,10 @@ pub(super) fn set_coverage(
         let is_settings = document.root().is_some_and(configures_nodes);
         all_stats[source.0 as usize].settings += usize::from(is_settings);
     }
-    let built = map.texts.iter().filter(|text| {
-        text.rendering.remote_charts.is_empty() || text.rendering.output.gaps.is_empty()
-    });
+    let built = map
+        .texts
+        .iter()
+        .filter(|text| !text.rendering.has_remote_chart() || text.rendering.output.gaps.is_empty());
     let built = built.filter(|text| !text.rendering.output.text.is_empty());
     let built: rustc_hash::FxHashSet<_> = built
         .filter_map(|text| set.appliers.get(&text.source))
@@ -69,6 +72,17 @@ pub(super) fn set_coverage(
         let lacks_schema = !set.is_described(object);
         stats.without_schema += usize::from(lacks_schema);
     }
+    for text in &map.texts {
+        let anchor = text.anchor().source;
+        let file = inputs.get(anchor.0 as usize).map(|input| &input.path);
+        for (remote, download) in &text.rendering.downloads {
+            if let Some(file) = file.filter(|_| matches!(download, Download::Ready { .. })) {
+                let file = first_inputs.entry(file).or_insert(anchor);
+                let stats = &mut all_stats[file.0 as usize];
+                stats.downloads.insert(remote.status(download));
+            }
+        }
+    }
     for (source, document) in &set.documents {
         let stats = &mut all_stats[source.0 as usize];
         let is_left_out = stats.objects == 0 && !objects(*source, *document, None).is_empty();
@@ -79,7 +93,11 @@ pub(super) fn set_coverage(
         .zip(trees)
         .zip(&all_stats)
         .zip(0..)
-        .filter(|((_, stats), index)| stats.objects > 0 || map.owner(SourceId(*index)).is_none())
+        .filter(|((_, stats), index)| {
+            stats.objects > 0
+                || !stats.downloads.is_empty()
+                || map.owner(SourceId(*index)).is_none()
+        })
         .map(|(((input, tree), stats), _)| entry(input, tree, stats, why))
         .collect()
 }
@@ -93,6 +111,7 @@ pub(super) fn gap(path: &Arc<str>, reason: &str) -> FileCoverage {
         objects: 0,
         without_schema: 0,
         set: Arc::default(),
+        pending: None,
     }
 }
 
@@ -105,6 +124,7 @@ pub(super) fn unread_coverage(linter: &Linter<'_>, discovery: &Discovery) -> Set
         objects: 0,
         without_schema: 0,
         set: Arc::default(),
+        pending: None,
     };
     let unlisted = discovery
         .unlisted
@@ -146,6 +166,8 @@ struct FileStats {
     not_evaluated: usize,
     /// Releases whose charts are not rendered.
     releases: usize,
+    /// The downloads that its renderings use, with their versions.
+    downloads: BTreeSet<String>,
 }
 
 fn entry(input: &Input, tree: &Tree, stats: &FileStats, why: &Arc<str>) -> FileCoverage {
@@ -191,6 +213,7 @@ fn entry(input: &Input, tree: &Tree, stats: &FileStats, why: &Arc<str>) -> FileC
         objects: stats.objects,
         without_schema: stats.without_schema,
         set: why.clone(),
+        pending: None,
     }
 }
 
@@ -274,6 +297,7 @@ fn remarks(stats: &FileStats) -> String {
             "{some} charts are not rendered, so only their values are checked"
         )),
     }
+    remarks.extend(stats.downloads.iter().map(|it| format!("uses {it}")));
     if stats.live > 0 {
         remarks.push("read from a running cluster".to_owned());
     }

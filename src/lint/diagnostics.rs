@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use rustc_hash::FxHashMap;
+use seaworthy_base::files::Download;
 use seaworthy_base::finding::{FileCoverage, Label, Violation};
 use seaworthy_base::span::SourceId;
 use seaworthy_base::value::placeholder;
@@ -37,6 +39,11 @@ pub(super) fn violations(linter: &Linter<'_>, map: &SourceMap<'_>) -> Vec<RuleVi
 pub(super) fn gaps(map: &SourceMap<'_>, inputs: &[Input]) -> Vec<FileCoverage> {
     let mut entries = Vec::new();
     for text in &map.texts {
+        let downloads = text.rendering.download_gaps();
+        let pending: FxHashMap<_, _> = downloads
+            .filter(|(.., download)| **download == Download::Pending)
+            .map(|(gap, remote, _)| (&gap.reason, Arc::new(remote.clone())))
+            .collect();
         let gaps = text
             .rendering
             .output
@@ -48,8 +55,9 @@ pub(super) fn gaps(map: &SourceMap<'_>, inputs: &[Input]) -> Vec<FileCoverage> {
             .error
             .iter()
             .map(|error| (error.location, format!("not built: {}", error.message)));
-        entries.extend(gaps.chain(failure).map(|(location, reason)| {
-            gap(
+        entries.extend(gaps.chain(failure).map(|(location, reason)| FileCoverage {
+            pending: pending.get(&reason).cloned(),
+            ..gap(
                 &inputs[text.locate(location).source.0 as usize].path,
                 &reason,
             )
@@ -85,7 +93,9 @@ fn violation(
     text: &MappedText<'_>,
     diagnostic: &RenderProblem,
 ) -> Option<RuleViolation> {
-    let mut words = diagnostic.rule.split('/');
+    let base = linter.base.as_ref();
+    let dropped = base.and_then(|base| base.upgrades.rule_for(text.part, diagnostic));
+    let mut words = dropped.unwrap_or(diagnostic.rule).split('/');
     let id = words.next()?;
     let index = linter.rules.iter().position(|rule| *rule.id == *id)?;
     let labels = diagnostic.related.iter().map(|(location, message)| Label {

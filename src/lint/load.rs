@@ -228,9 +228,8 @@ pub(super) fn describe_renderings<'t>(set: &mut ObjectSet<'t>, map: &SourceMap<'
         set.partial
             .extend(rendering.is_partial.then_some(text.source));
         // Rules know which namespace a release can fill, so a missing chart does not hide what is absent elsewhere.
-        let is_release = owner.is_some_and(|owner| {
-            &*owner.kind == "HelmRelease" || !rendering.remote_charts.is_empty()
-        });
+        let is_release = owner
+            .is_some_and(|owner| &*owner.kind == "HelmRelease" || rendering.has_remote_chart());
         set.has_gap |=
             !is_release && (rendering.error.is_some() || !rendering.output.gaps.is_empty());
         let bringer =

@@ -35,6 +35,7 @@ mod snapshot;
 mod source_map;
 mod unbuilt;
 mod unused_ignores;
+mod upgrades;
 mod visibility;
 
 use std::collections::BTreeMap;

@@ -1,6 +1,7 @@
 //! Maps locations in rendered text to the characters that the user can edit.
 
 use rustc_hash::FxHashMap;
+use seaworthy_base::files::is_download;
 use seaworthy_base::finding::{Label, RuleClass, Violation};
 use seaworthy_base::span::{Location, OriginId, OriginRole, SourceId, Span, narrow};
 use seaworthy_model::ObjectSet;
@@ -284,9 +285,8 @@ impl MappedText<'_> {
     /// Whether a location is in a chart that others maintain. An archive that is checked by itself does not count.
     pub(super) fn is_downloaded(&self, location: Location) -> bool {
         let depth = |location| {
-            self.path(location).map(|path| {
-                path.matches(".tgz/").count() + usize::from(path.starts_with(".seaworthy/"))
-            })
+            self.path(location)
+                .map(|path| path.matches(".tgz/").count() + usize::from(is_download(path)))
         };
         let own = if self.part.unit.owner.is_none() {
             depth(self.anchor())

@@ -430,14 +430,3 @@ fn items_in_another_kind_than_a_list_are_a_gap() {
         .exits(1)
         .says("not checked: app/a.yaml: the `items` of");
 }
-
-#[test]
-fn committed_downloads_are_a_gap() {
-    let fleet = Repository::of(&[("sound.yaml", SOUND)]);
-    fleet.write(&[(".seaworthy/charts/pod.yaml", POD)]);
-    fleet.check(&[]).keeps_quiet_about("not checked");
-    fleet.commit("download");
-    fleet
-        .check(&["--diff-base", "HEAD~"])
-        .says("not checked: .seaworthy/charts: downloads are committed");
-}

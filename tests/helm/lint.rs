@@ -160,12 +160,8 @@ fn charts_of_others_do_not_fail() {
     unpacked("vendor", &[("lib.yaml", application)]).exits(0);
 
     let repository = Repository::with(&[("release.yaml", &super::release("{}"))]);
-    for path in [
-        "lib-1.2.0.tgz",
-        ".seaworthy/charts/charts.example/lib-1.2.0.tgz",
-    ] {
-        repository.write(path, archive(&files));
-    }
+    repository.write("lib-1.2.0.tgz", archive(&files));
+    super::cache(&repository, &archive(&files));
     repository.run("check").exits(0);
 }
 

@@ -1,4 +1,4 @@
-//! `check` and `charts` in projects with charts.
+//! `check` in projects with charts.
 
 mod environments;
 mod lint;
@@ -7,6 +7,8 @@ mod oracle;
 
 use std::fs;
 
+use seaworthy_helm::RemoteChart;
+use seaworthy_project::source::{CacheRecord, CachedContent, DownloadCache};
 use seaworthy_testing::archive;
 use seaworthy_testing::shell::{Ran, typed};
 use tempfile::TempDir;
@@ -30,12 +32,12 @@ const FAILED: &str = "--select chart-render-failed";
 const DEPENDENCY: &str =
     "dependencies:\n  - {name: lib, version: ^1.0.0, repository: 'https://charts.example'}\n";
 
-/// A chart `t` without findings, changed by some files.
-struct Repository(TempDir);
+/// A chart `t` without findings, changed by some files, and its cache.
+struct Repository(TempDir, TempDir);
 
 impl Repository {
     fn with(files: &[(&str, &str)]) -> Self {
-        let repository = Self(tempfile::tempdir().unwrap());
+        let repository = Self(tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
         let base = [
             ("t/Chart.yaml", METADATA),
             ("t/values.yaml", "tag: v1.0.0\nresources: {}\n"),
@@ -56,6 +58,7 @@ impl Repository {
     fn run(&self, arguments: &str) -> Ran {
         typed(env!("CARGO_BIN_EXE_seaworthy"))
             .inside(&self.0)
+            .env("SEAWORTHY_CACHE_DIR", self.1.path().to_str().unwrap())
             .args(arguments.split(' '))
             .run()
     }
@@ -96,10 +99,30 @@ fn download(repository: &Repository, name: &str, template: &str) {
         ("lib/Chart.yaml", "{name: lib, version: 1.2.0}"),
         (&format!("lib/templates/{name}"), template),
     ];
-    repository.write(
-        ".seaworthy/charts/charts.example/lib-1.2.0.tgz",
-        archive(&files),
-    );
+    cache(repository, &archive(&files));
+}
+
+/// Puts an archive into the cache, as version 1.2.0 of `lib`.
+fn cache(repository: &Repository, archive: &[u8]) {
+    let (cache, version) = (DownloadCache::at(repository.1.path()), "1.2.0".to_owned());
+    let (staging, name) = (cache.stage().unwrap(), DownloadCache::content_name(archive));
+    fs::write(staging.path().join("lib.tgz"), archive).unwrap();
+    cache.keep(&staging.path().join("lib.tgz"), &name).unwrap();
+    let chart = RemoteChart {
+        repository: "https://charts.example".to_owned(),
+        name: "lib".to_owned(),
+        version: version.clone(),
+    };
+    let content = Some(CachedContent {
+        name,
+        version,
+        is_public: true,
+    });
+    let record = CacheRecord {
+        content,
+        failure: None,
+    };
+    cache.save(&chart.remote(), &record).unwrap();
 }
 
 #[test]
@@ -296,11 +319,9 @@ fn a_missing_dependency_is_a_gap_until_it_is_downloaded() {
     ]);
     let select = format!("{FAILED},image-tag-mutable,memory-limit-missing");
     let ran = repository.finds(&select, &["t/values.yaml:1:6: info"]);
-    assert!(ran.stdout.contains("`lib` is not downloaded") && ran.code == Some(0));
+    assert!(ran.stdout.contains("1 chart is not downloaded") && ran.code == Some(0));
     repository.write("seaworthy.yaml", "fail-on-gaps: true\n");
     assert_eq!(repository.run("check").code, Some(1));
-    let pull = "helm pull lib --repo https://charts.example --version 1.2.0 --destination .seaworthy/charts/charts.example\n";
-    assert!(repository.run("charts").stdout.ends_with(pull));
 
     download(
         &repository,
@@ -319,33 +340,11 @@ fn a_missing_dependency_is_a_gap_until_it_is_downloaded() {
             .code,
         Some(0)
     );
-    assert_eq!(repository.run("charts").stdout, "");
-}
-
-#[test]
-fn the_commands_are_safe_for_a_shell() {
-    let dependencies = r#"dependencies: [{name: a, version: "1';id;'", repository: "https://h/$(id)/../.."}, {name: --flag, repository: "https://h"}, {name: b, repository: "@own"}]"#;
-    let ran =
-        Repository::with(&[("t/Chart.yaml", &format!("{METADATA}{dependencies}"))]).run("charts");
-    let commands: Vec<_> = ran
-        .stdout
-        .lines()
-        .filter(|line| !line.starts_with('#'))
-        .collect();
-    let pull = r"mkdir -p .seaworthy/charts/h---id && helm pull a --repo 'https://h/$(id)/../..' --version '1'\'';id;'\''' --destination .seaworthy/charts/h---id";
-    assert_eq!(commands, ["helm dependency build ./t", pull]);
-    assert!(ran.stderr.contains("cannot download chart `--flag`"));
 }
 
 #[test]
 fn a_release_is_checked_at_its_inline_values() {
     let repository = Repository::with(&[("shop.yaml", &release("{tag: latest, resorces: {}}"))]);
-    assert!(
-        repository
-            .run("charts")
-            .stdout
-            .contains("helm pull lib --repo https://charts.example --version 1.2.0")
-    );
     download(&repository, "pod.yaml", POD);
     repository.finds(
         &format!("{MUTABLE},chart-value-unused"),

@@ -6,11 +6,11 @@ use std::sync::{Arc, OnceLock};
 use seaworthy_base::budget::Budget;
 use seaworthy_base::files::ProjectFiles;
 use seaworthy_base::value::{Constraint, SemVer, Version};
-use seaworthy_json_schema::ValuesSchema;
+use seaworthy_json_schema::{ContainedSchema, ValuesSchema, bundle};
 use seaworthy_yaml::Syntax;
 
+use super::dependency::ChartDependency;
 use super::files::{ChartFile, ChartReader, Contents, join, parsed_size};
-use super::glob::clean_path;
 use super::metadata::validate;
 use super::template::WrittenValue;
 use super::{Error, ErrorKind, FileSpan, RemoteChart, ValuesLayer};
@@ -29,17 +29,8 @@ pub struct Chart {
     pub(super) reads: OnceLock<super::usage::ValueReads>,
 }
 
-/// A dependency that was not found.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct MissingDependency {
-    /// The directory of the chart that declares it.
-    pub parent: String,
-    /// The chart, with the version from `Chart.lock` if there is one.
-    pub chart: RemoteChart,
-}
-
 impl Chart {
-    /// Loads a directory or `.tgz` as Helm does, with the dependencies that are in `.seaworthy/charts`.
+    /// Loads a directory or `.tgz` as Helm does, with the dependencies that are downloaded.
     ///
     /// # Errors
     /// If a file cannot be read, the chart is too large, or `Chart.yaml` is missing or invalid.
@@ -159,20 +150,6 @@ impl Chart {
             .map(|file| file.text.as_str())
     }
 
-    /// The dependencies of the chart and its subcharts that were not found.
-    #[must_use]
-    pub fn missing_dependencies(&self) -> Vec<MissingDependency> {
-        let (mut pending, mut missing) = (vec![&self.root], Vec::new());
-        while let Some(package) = pending.pop() {
-            missing.extend(package.missing().map(|dependency| MissingDependency {
-                parent: package.path.clone(),
-                chart: dependency.remote.clone(),
-            }));
-            pending.extend(&package.children);
-        }
-        missing
-    }
-
     fn read(
         files: &dyn ProjectFiles,
         path: &str,
@@ -205,32 +182,14 @@ pub(super) struct Package {
     pub metadata_file: usize,
     pub values: Option<ValuesLayer>,
     pub schema_file: Option<usize>,
+    /// The schema together with those of the subcharts that it refers to.
+    pub bundled_schema: Option<String>,
     pub schema: OnceLock<Result<ValuesSchema, String>>,
     pub templates: BTreeMap<String, usize>,
     /// The contents of `.Files`.
     pub other_files: BTreeMap<String, usize>,
     pub dependencies: Vec<ChartDependency>,
     pub children: Vec<Package>,
-}
-
-/// An entry of `dependencies`.
-#[derive(Debug)]
-pub(super) struct ChartDependency {
-    pub remote: RemoteChart,
-    /// The alias, or else the name.
-    pub key: String,
-    pub entry: WrittenValue,
-    pub file: usize,
-}
-
-impl ChartDependency {
-    pub(super) fn accepts(&self, package: &Package) -> bool {
-        self.remote.name == package.name
-            // In Helm's `IsCompatibleRange`, an empty or invalid constraint matches no version.
-            && Constraint::parse(&self.entry.text_at("version"))
-                .zip(SemVer::parse(&package.version))
-                .is_some_and(|(wanted, version)| wanted.matches(&version))
-    }
 }
 
 impl Package {
@@ -304,9 +263,6 @@ impl Loader<'_> {
         for document in package.values.iter().flat_map(ValuesLayer::documents) {
             self.reader.budget.keep(document.size())?;
         }
-        if let Some(file) = package.schema_file {
-            ValuesSchema::charge_parsing(&self.files[file].text, self.reader.budget)?;
-        }
         // Helm skips names that start with `_` or `.`. Any other entry must be a chart, so `charts/README.md` is an error.
         for (name, contents) in subcharts
             .into_iter()
@@ -330,31 +286,38 @@ impl Loader<'_> {
             package.children.push(child?);
         }
 
-        let found: BTreeSet<_> = package
-            .missing()
-            .filter_map(|dependency| self.find(path, &dependency.remote))
-            .collect();
+        let mut found = BTreeSet::new();
+        for index in 0..package.dependencies.len() {
+            if package.lacks(&package.dependencies[index]) {
+                let dependency = &mut package.dependencies[index];
+                found.extend(dependency.find(self.reader.project, path, self.is_lenient));
+            }
+        }
         for path in found {
             let contents = self.reader.read(&path)?;
             package
                 .children
                 .push(self.package(&path, contents, depth + 1)?);
         }
+        if let Some(file) = package.schema_file {
+            let text = &self.files[file].text;
+            package.bundled_schema = bundle(text, &self.contained_schemas(&package));
+            let text = package.bundled_schema.as_ref().unwrap_or(text);
+            ValuesSchema::charge_parsing(text, self.reader.budget)?;
+        }
         Ok(package)
     }
 
-    fn find(&self, parent: &str, chart: &RemoteChart) -> Option<String> {
-        let Some(relative) = chart.repository.strip_prefix("file://") else {
-            return chart.find(self.reader.project);
-        };
-        let path = Some(clean_path(&join(parent, relative)))
-            .filter(|path| path != ".")
-            .unwrap_or_default();
-        let is_inside = !relative.starts_with('/') && !path.starts_with("..");
-        (self.is_lenient
-            && is_inside
-            && self.reader.project.read(&join(&path, "Chart.yaml")).is_ok())
-        .then_some(path)
+    fn contained_schemas<'s>(&'s self, package: &'s Package) -> Vec<ContainedSchema<'s>> {
+        let text = |file: usize| self.files[file].text.as_str();
+        let schemas = package.children.iter().filter_map(|child| {
+            let files = child.other_files.iter();
+            Some(ContainedSchema {
+                text: text(child.schema_file?),
+                files: files.map(|(name, &file)| (&**name, text(file))).collect(),
+            })
+        });
+        schemas.collect()
     }
 
     fn yaml(&self, index: usize) -> Result<WrittenValue, Error> {
@@ -446,6 +409,7 @@ impl Loader<'_> {
                 key,
                 entry: entry.clone(),
                 file,
+                unavailable: None,
             });
         }
         (package.name, package.version) = (metadata.text_at("name"), metadata.text_at("version"));

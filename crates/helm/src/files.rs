@@ -199,8 +199,7 @@ impl<'f> ChartReader<'f> {
             let name = join(directory, &base);
             self.budget.spend(20 + rules.len() * (1 + name.len() / 8))?;
             // Helm always adds the rule `templates/.?*`, which does not apply to subdirectories or subcharts.
-            let is_hidden = matches!(base.as_str(), ".git" | ".seaworthy")
-                || directory == "templates" && base.starts_with('.');
+            let is_hidden = base == ".git" || directory == "templates" && base.starts_with('.');
             if is_hidden
                 || rules
                     .iter()

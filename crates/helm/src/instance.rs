@@ -1,7 +1,8 @@
 //! The charts of one release and their values: aliases, conditions, tags, `import-values` and globals.
 
-use super::chart::{ChartDependency, Package};
+use super::chart::Package;
 use super::context::Context;
+use super::dependency::ChartDependency;
 use super::template::{GoData, GoMap, GoMapEntry, GoValue, MapKind, WrittenContent};
 use super::values::{merge_layers, underlay};
 use super::{Error, ErrorKind, HelmVersion};

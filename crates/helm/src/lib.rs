@@ -13,6 +13,7 @@ mod archive;
 mod branch;
 mod chart;
 mod context;
+mod dependency;
 mod error;
 mod files;
 mod glob;
@@ -35,7 +36,7 @@ use std::sync::Arc;
 use seaworthy_base::span::{RenderedText, Span};
 
 pub use branch::{BranchId, TemplateBranch};
-pub use chart::{Chart, MissingDependency};
+pub use chart::Chart;
 pub use error::{Error, ErrorCause, ErrorKind};
 pub use lint::LintError;
 pub use mistakes::{TemplateMistake, TemplateMistakeKind, TemplateReview};

@@ -5,6 +5,7 @@
 //! This is the only package that uses `jsonschema`, which builds slowly. It must not know Kubernetes, rules or the disk.
 #![forbid(unsafe_code)]
 
+mod bundle;
 mod cost;
 mod nodes;
 mod values;
@@ -16,6 +17,7 @@ use seaworthy_base::value::pattern;
 use seaworthy_yaml::Node;
 use serde_json::{Map, Value, json};
 
+pub use bundle::{ContainedSchema, bundle};
 use cost::Estimator;
 pub use cost::patterns;
 use nodes::{JsonView, Nodes};

@@ -4,6 +4,7 @@ use std::iter;
 use std::rc::Rc;
 
 use seaworthy_base::span::OriginRole;
+use seaworthy_base::value::path::join;
 
 use super::field_spec::TransformerConfig;
 use super::load::is_within;
@@ -200,15 +201,18 @@ impl Builder<'_> {
         }
         Ok(())
     }
-}
 
-/// The paths of the Git submodules that have no files.
-pub(super) fn absent_submodules(files: &dyn seaworthy_base::files::ProjectFiles) -> Vec<String> {
-    let modules = files.read(".gitmodules").unwrap_or_default();
-    String::from_utf8_lossy(&modules)
-        .lines()
-        .filter_map(|line| line.split_once('=').filter(|(key, _)| key.trim() == "path"))
-        .filter_map(|(_, path)| seaworthy_base::value::path::join("", path.trim()))
-        .filter(|path| files.list(path).is_none_or(|names| names.is_empty()))
-        .collect()
+    /// Records the Git submodules that have no files in the repository at `root`.
+    pub(super) fn note_absent_submodules(&mut self, root: &str) {
+        let files = self.files;
+        let modules = join(root, ".gitmodules").and_then(|path| files.read(&path).ok());
+        let modules = modules.unwrap_or_default();
+        let text = String::from_utf8_lossy(&modules);
+        let absent = text
+            .lines()
+            .filter_map(|line| line.split_once('=').filter(|(key, _)| key.trim() == "path"))
+            .filter_map(|(_, path)| join(root, path.trim()))
+            .filter(|path| files.list(path).is_none_or(|names| names.is_empty()));
+        self.absent_submodules.extend(absent);
+    }
 }

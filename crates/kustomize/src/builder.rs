@@ -1,5 +1,6 @@
 //! The state of one build: the files that were read, the origins, the notes and the work that is left.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -10,7 +11,7 @@ use seaworthy_base::span::{
     Gap, Location, Origin, OriginId, OriginRole, RenderedText, SourceId, Span,
 };
 
-use super::accumulate::{Accumulation, Layer, absent_submodules};
+use super::accumulate::{Accumulation, Layer};
 use super::charts::ChartGenerators;
 use super::resource::BuildResource;
 use super::{Build, BuildOptions, Error, Note, NoteKind, Result, Value, emit};
@@ -41,7 +42,7 @@ pub struct Builder<'f> {
     pub(super) openapi: Option<Rc<Value>>,
     /// The lists that have a schema in a comment.
     pub(super) commented_merge_keys: FxHashMap<OriginId, Rc<str>>,
-    pub(super) absent_submodules: Vec<String>,
+    pub(super) absent_submodules: BTreeSet<String>,
     pub(super) charts: ChartGenerators,
     work: usize,
     /// The steps that `budget` was charged for.
@@ -65,7 +66,7 @@ impl<'f> Builder<'f> {
             unwritable: FxHashMap::default(),
             openapi: None,
             commented_merge_keys: FxHashMap::default(),
-            absent_submodules: Vec::new(),
+            absent_submodules: BTreeSet::new(),
             charts: ChartGenerators::default(),
             work: 0,
             steps: 0,
@@ -94,7 +95,7 @@ impl<'f> Builder<'f> {
         objects: Vec<Value>,
     ) -> Result<Vec<Value>> {
         let file = self.check_kustomization(kustomization.clone())?;
-        self.absent_submodules = absent_submodules(self.files);
+        self.note_absent_submodules("");
         let mut set = Accumulation {
             resources: self
                 .objects_of(objects)?

@@ -26,6 +26,7 @@ mod parse;
 mod patch;
 mod plugins;
 mod references;
+mod remote;
 mod replace;
 mod resource;
 mod select;

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use seaworthy_base::span::{Location, OriginId, OriginRole, Span};
-use seaworthy_base::value::path::{base_name, join};
+use seaworthy_base::value::path::{base_name, clean, join};
 
 use super::builder::VALUE_WORK;
 use super::parse::YamlVersion;
@@ -66,16 +66,23 @@ impl Builder<'_> {
             let error = self.error(entry.origin, format!("path `{written}` is absolute"));
             return Err(error.help("use a path relative to the kustomization"));
         }
-        let reason = match join(directory, written) {
-            Some(path) if !is_remote(written) && self.files.is_created_locally(&path) => {
+        let reason = match (join(directory, written), super::remote::parse(written)) {
+            (Some(path), None) if self.files.is_created_locally(&path) => {
                 format!("`{written}` {NOT_IN_GIT}")
             }
+            (Some(path), None) => return Ok(Some(path)),
             // Kustomize first tries an entry as a file, so a local file takes precedence over a remote of the same spelling.
-            Some(path) if !is_remote(written) || self.files.read(&path).is_ok() => {
-                return Ok(Some(path));
-            }
-            Some(_) => format!("remote `{written}` is not downloaded"),
-            None => format!("`{written}` is outside the project"),
+            (Some(path), _) if self.files.read(&path).is_ok() => return Ok(Some(path)),
+            (_, Some((remote, inside))) => match remote.locate(self.files) {
+                Ok(root) => {
+                    let modules = self.files.read(&format!("{root}/.gitmodules"));
+                    self.spend(modules.map_or(0, |bytes| 20 * bytes.len()), entry.origin)?;
+                    self.note_absent_submodules(&root);
+                    return Ok(join(&root, &clean(&inside)));
+                }
+                Err(missing) => missing.reason,
+            },
+            (None, None) => format!("`{written}` is outside the project"),
         };
         self.add_gap(entry.origin, reason);
         Ok(None)
@@ -88,8 +95,11 @@ impl Builder<'_> {
         entry: &Value,
     ) -> Result<Option<String>> {
         let path = self.resolve(directory, entry)?;
-        let is_outside =
-            |path: &String| !is_within(path, directory) && self.files.read(path).is_ok();
+        let is_outside = |path: &String| {
+            !is_within(path, directory)
+                && super::remote::parse(entry.text()).is_none()
+                && self.files.read(path).is_ok()
+        };
         if !self.options.load_anywhere && path.as_ref().is_some_and(is_outside) {
             let message = format!(
                 "file `{}` is outside the directory of the kustomization",
@@ -206,21 +216,4 @@ impl Builder<'_> {
 pub(super) fn is_within(path: &str, directory: &str) -> bool {
     let rest = path.strip_prefix(directory);
     directory.is_empty() || rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-}
-
-fn is_remote(path: &str) -> bool {
-    let lower = path.to_ascii_lowercase();
-    let prefixes = [
-        "http://",
-        "https://",
-        "ssh://",
-        "file://",
-        "git::",
-        "github.com/",
-        "github.com:",
-    ];
-    let host = path.split('/').next().unwrap_or_default();
-    prefixes.iter().any(|prefix| lower.starts_with(prefix))
-        || host.starts_with("git@")
-        || host.contains('@') && host.contains(':')
 }

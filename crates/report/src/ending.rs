@@ -125,8 +125,14 @@ fn write_summary(report: &Report, view: &View, out: &mut dyn io::Write) -> io::R
     let paint = Paint::new(view.color);
     let coverage = &report.coverage;
     let unread = coverage.entries.iter().filter(|entry| {
-        entry.outcome == Outcome::NotChecked && !view.show.contains(&Show::Coverage)
+        entry.outcome == Outcome::NotChecked
+            && entry.pending.is_none()
+            && !view.show.contains(&Show::Coverage)
     });
+    if let Some(pending) = super::summary::pending_downloads(coverage) {
+        let head = paint.severity(Severity::Warning, "not checked:");
+        writeln!(out, "{head} {pending}")?;
+    }
     // Each reason is named once before any is repeated. Hidden directories come last.
     let mut counts: BTreeMap<_, usize> = BTreeMap::new();
     let mut unread: Vec<_> = unread

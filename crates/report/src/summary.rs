@@ -1,8 +1,9 @@
 //! Counts findings. Every format uses these numbers.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use seaworthy_base::finding::{Reason, Report, Severity};
+use seaworthy_base::files::RemoteKind;
+use seaworthy_base::finding::{Coverage, Reason, Report, Severity};
 
 use super::View;
 
@@ -55,4 +56,27 @@ impl Summary {
             .iter()
             .map(|(reason, counts)| (reason.map_or("info", Reason::name), *counts))
     }
+}
+
+/// One sentence for all gaps that a download would close.
+pub(super) fn pending_downloads(coverage: &Coverage) -> Option<String> {
+    let entries = coverage.entries.iter();
+    let pending: BTreeSet<_> = entries.filter_map(|entry| entry.pending.as_ref()).collect();
+    let kinds = [
+        (RemoteKind::Chart, "chart", "charts"),
+        (RemoteKind::Repository, "Git repository", "Git repositories"),
+        (RemoteKind::File, "remote file", "remote files"),
+    ];
+    let counted = |(kind, one, many)| match pending.iter().filter(|it| it.kind == kind).count() {
+        0 => None,
+        1 => Some(format!("1 {one}")),
+        count => Some(format!("{count} {many}")),
+    };
+    let counts: Vec<_> = kinds.into_iter().filter_map(counted).collect();
+    let subject = match counts.split_last()? {
+        (only, []) => only.clone(),
+        (last, others) => format!("{} and {last}", others.join(", ")),
+    };
+    let verb = if pending.len() == 1 { "is" } else { "are" };
+    Some(format!("{subject} {verb} not downloaded; add `--download`"))
 }

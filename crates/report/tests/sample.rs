@@ -133,6 +133,7 @@ pub(crate) fn object(
 
 pub(crate) fn entry(path: &str, outcome: Outcome, objects: usize, reason: &str) -> FileCoverage {
     FileCoverage {
+        pending: None,
         without_schema: 0,
         set: "directory deploy".into(),
         path: path.into(),

@@ -7,7 +7,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use seaworthy_base::files::ProjectFiles;
+use seaworthy_base::files::{ProjectFiles, is_download};
 use seaworthy_base::finding::{Delivery, FilePurpose, Finding, Purpose, Severity};
 use seaworthy_project::render::{RenderingNode, Root, ancestors};
 use seaworthy_project::source::{Project, resolved, shown};
@@ -111,9 +111,12 @@ impl<'p> Purposes<'p> {
     /// Whether the change under review found `text` in a file, or there is no such change. Evidence that it adds hides nothing.
     pub(super) fn was_there(&self, path: &str, text: &str) -> bool {
         let contains = |bytes: Arc<[u8]>| memchr::memmem::find(&bytes, text.as_bytes()).is_some();
-        self.base
-            .as_ref()
-            .is_none_or(|base| base.project.read(path).is_ok_and(contains))
+        // The change cannot edit a download.
+        is_download(path)
+            || self
+                .base
+                .as_ref()
+                .is_none_or(|base| base.project.read(path).is_ok_and(contains))
     }
 
     /// The directory that nothing deploys, and that has most of the errors, if marking it as a template would hide them.
@@ -182,6 +185,15 @@ impl<'p> Purposes<'p> {
     }
 
     fn vendored(&self, path: &str, text: &str) -> Option<FilePurpose> {
+        // The output of a chart depends on the user's values.
+        if is_download(path) && !path.contains(".tgz/") {
+            return Some(FilePurpose::new(
+                Purpose::Vendored,
+                "it is downloaded",
+                path,
+                None,
+            ));
+        }
         let found = self.vendors.find(path, text)?;
         let was_vendored = |base: &Vendors<'_>| {
             base.find(path, &base.project.text(path).unwrap_or_default())

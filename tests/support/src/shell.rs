@@ -35,6 +35,11 @@ pub fn typed(program: impl AsRef<OsStr>) -> Typed {
     ] {
         command.env_remove(name);
     }
+    // The downloads of the real user must not change a result.
+    command.env(
+        "SEAWORTHY_CACHE_DIR",
+        std::env::temp_dir().join("seaworthy-tests-have-no-cache"),
+    );
     // A generous timeout that stops hanging runs.
     command.timeout(Duration::from_secs(120));
     Typed(command)

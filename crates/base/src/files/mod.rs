@@ -6,6 +6,7 @@ mod lines;
 mod locator;
 mod memory;
 mod project_files;
+mod remote;
 
 pub use decode::decode;
 pub use error::{InvalidBytes, ReadError, ReadErrorKind};
@@ -13,3 +14,6 @@ pub use lines::Lines;
 pub use locator::Locator;
 pub use memory::MemoryFiles;
 pub use project_files::ProjectFiles;
+pub use remote::{
+    DOWNLOADS, Download, Remote, RemoteKind, Unavailable, UrlParts, address_of, is_download,
+};

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::ReadError;
+use super::{Download, ReadError, Remote};
 
 /// The files that a renderer can read.
 ///
@@ -23,6 +23,11 @@ pub trait ProjectFiles: Sync {
 
     /// The names in a directory, sorted, each with whether it is a directory; `None` if `path` is not a directory.
     fn list(&self, path: &str) -> Option<Vec<(String, bool)>>;
+
+    /// Looks for something from elsewhere among the downloads. It never uses the network.
+    fn download(&self, _remote: &Remote) -> Download {
+        Download::Pending
+    }
 
     /// The total size of the files that were read so far. A file counts once, however many links lead to it.
     fn bytes_read(&self) -> usize {

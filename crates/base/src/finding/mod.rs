@@ -371,6 +371,8 @@ pub struct FileCoverage {
     pub without_schema: usize,
     /// The name of its file set; empty if it was not read.
     pub set: Arc<str>,
+    /// What has to be downloaded to close the gap, if that has not been tried.
+    pub pending: Option<Arc<crate::files::Remote>>,
 }
 
 impl FileCoverage {

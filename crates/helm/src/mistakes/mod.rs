@@ -80,5 +80,5 @@ impl Chart {
 
 fn is_downloaded(package: &Package) -> bool {
     let mut names = package.path.split('/');
-    names.any(|name| name.ends_with(".tgz") || name == ".seaworthy")
+    seaworthy_base::files::is_download(&package.path) || names.any(|name| name.ends_with(".tgz"))
 }

@@ -8,7 +8,7 @@ use std::hash::BuildHasher;
 use std::sync::Arc;
 
 use seaworthy_base::budget::Budget;
-use seaworthy_base::span::{Gap, Location, SourceId, Span};
+use seaworthy_base::span::Span;
 use seaworthy_json_schema::ValuesSchema;
 use seaworthy_yaml::Syntax;
 
@@ -286,13 +286,7 @@ impl<'r, 'a> RenderRun<'r, 'a> {
             .iter()
             .filter(|dependency| context.chart.allows_gaps && package.lacks(dependency))
         {
-            self.rendering.output.gaps.push(Gap {
-                location: Location {
-                    source: SourceId(dependency.file as u32),
-                    span: dependency.entry.span_at("name"),
-                },
-                reason: format!("dependency `{}` is not downloaded", dependency.remote.name),
-            });
+            self.rendering.output.gaps.push(dependency.gap());
             subcharts.is_incomplete.set(true);
             let affected = if dependency.entry.get("import-values").is_some() {
                 Some(values)
@@ -316,10 +310,9 @@ impl<'r, 'a> RenderRun<'r, 'a> {
         else {
             return;
         };
-        let schema = match package
-            .schema
-            .get_or_init(|| ValuesSchema::parse(&file.text))
-        {
+        let schema = match package.schema.get_or_init(|| {
+            ValuesSchema::parse(package.bundled_schema.as_ref().unwrap_or(&file.text))
+        }) {
             Ok(schema) => schema,
             Err(cause) => {
                 return self.rendering.errors.push(Error::new(

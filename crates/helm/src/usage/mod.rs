@@ -1,8 +1,8 @@
 //! Which values the templates of a chart can read, in any branch. In doubt, a value counts as read.
 
 mod analysis;
-mod misplaced;
 mod key_usage;
+mod misplaced;
 mod reads;
 
 use seaworthy_base::budget::Budget;

@@ -6,7 +6,7 @@ use std::mem;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use seaworthy_base::budget::{Amount, Budget};
-use seaworthy_base::files::{ProjectFiles, ReadError};
+use seaworthy_base::files::{Download, ProjectFiles, ReadError, Remote};
 use seaworthy_helm::Chart;
 
 use super::Rendering;
@@ -43,6 +43,7 @@ struct CachedResult<T> {
 /// The files and directories that a result depends on; `None` for those that were missing.
 #[derive(Debug, Default)]
 struct Accesses {
+    downloads: BTreeMap<Remote, Download>,
     files: BTreeMap<String, Option<Arc<[u8]>>>,
     directories: BTreeMap<String, Option<Vec<(String, bool)>>>,
 }
@@ -122,9 +123,13 @@ impl<T> Memo<T> {
 
 impl Accesses {
     fn are_current(&self, files: &dyn ProjectFiles) -> bool {
-        self.files
-            .iter()
-            .all(|(path, bytes)| files.read(path).ok() == *bytes)
+        // The files of a download exist only after it was asked for.
+        let mut downloads = self.downloads.iter();
+        downloads.all(|(remote, download)| files.download(remote) == *download)
+            && self
+                .files
+                .iter()
+                .all(|(path, bytes)| files.read(path).ok() == *bytes)
             && self
                 .directories
                 .iter()
@@ -142,11 +147,22 @@ impl Recorder<'_> {
     pub(super) fn has_read(&self, path: &str) -> bool {
         lock(&self.accesses).files.contains_key(path)
     }
+
+    pub(super) fn downloads(&self) -> BTreeMap<Remote, Download> {
+        lock(&self.accesses).downloads.clone()
+    }
 }
 
 impl ProjectFiles for Recorder<'_> {
     fn is_created_locally(&self, path: &str) -> bool {
         self.read(path).is_err() && self.files.is_created_locally(path)
+    }
+
+    fn download(&self, remote: &Remote) -> Download {
+        let download = self.files.download(remote);
+        let downloads = &mut lock(&self.accesses).downloads;
+        downloads.insert(remote.clone(), download.clone());
+        download
     }
 
     fn read(&self, path: &str) -> Result<Arc<[u8]>, ReadError> {

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use seaworthy_base::budget::Budget;
 use seaworthy_base::span::{Location, OriginId, Span, narrow};
 use seaworthy_helm::{
     Chart, ChartOutput, ErrorKind, FileSpan, Release, RemoteChart, SetKind, ValuesLayer,
@@ -156,9 +155,10 @@ impl InlineValues {
 impl Job<'_> {
     /// Returns the path of a downloaded chart. `remote` is `None` if its address is unknown.
     pub(super) fn remote_chart(
-        &mut self,
+        &self,
         remote: Option<RemoteChart>,
         at: &Value,
+        version: Option<&Value>,
     ) -> JobResult<String> {
         if let Some(chart) = &self.settings.chart {
             return Ok(super::paths::below("", chart));
@@ -169,13 +169,7 @@ impl Job<'_> {
                 "the source of the chart is not in this project".into(),
             )
         })?;
-        let path = remote.find(self.files);
-        let reason = format!(
-            "chart `{}` is not downloaded; run `seaworthy charts`",
-            remote.name
-        );
-        self.rendering.remote_charts.push(remote);
-        path.ok_or(Stop::Gap(at.origin, reason))
+        self.download(&remote.remote(), at, version)
     }
 
     /// Reads a file of the project, or one inside the archive of a chart.
@@ -234,7 +228,7 @@ impl Job<'_> {
             misprinted,
             undecided,
             ..
-        } = render_chart(chart, release, self.budget);
+        } = chart.render_within(release, self.budget);
         self.budget.spend(0)?;
         for file in output.files.iter().filter(|file| file.contains(".tgz/")) {
             self.rendering.archived.insert(
@@ -349,13 +343,4 @@ impl Job<'_> {
         let (path, span) = self.builder.place(origin);
         FileSpan { path, span }
     }
-}
-
-/// Renders a chart, and says how to get the dependencies that it lacks.
-pub(super) fn render_chart(chart: &Chart, release: &Release, budget: &Budget) -> ChartOutput {
-    let mut rendered = chart.render_within(release, budget);
-    for gap in &mut rendered.output.gaps {
-        gap.reason += "; run `seaworthy charts`";
-    }
-    rendered
 }

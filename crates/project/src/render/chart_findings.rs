@@ -13,6 +13,9 @@ use super::{RenderProblem, RenderSettings};
 /// The ID of the rule that reports what Helm refuses to render.
 pub const RENDER_FAILED: &str = "chart-render-failed";
 
+/// The rule and case that report a key that no template reads, and that resembles no other key.
+pub const VALUE_UNREAD: &str = "chart-value-unused/unread";
+
 /// Upper limit for a message. Charts write whole paragraphs into `fail`.
 const MAX_MESSAGE: usize = 90;
 
@@ -45,8 +48,6 @@ pub struct ChartInfo {
     pub unreached: Vec<Location>,
     /// Set if the values were made to reach a broken branch.
     pub branch: Option<super::BrokenBranch>,
-    /// The dependencies that are not downloaded.
-    pub missing: Vec<seaworthy_helm::MissingDependency>,
 }
 
 /// Translates a location that Helm reports into one of the rendering.
@@ -66,7 +67,6 @@ impl ChartInfo {
                 .into_iter()
                 .map(|(path, entry)| (path + "/", locate(&entry))),
         );
-        self.missing.extend(chart.missing_dependencies());
         self.incomplete.extend(incomplete);
     }
 }
@@ -215,7 +215,7 @@ pub(super) fn unused_key_problem(
             format!("`{}` has no effect; did you mean `{meant}`?", key.path),
         ),
         None => (
-            "chart-value-unused/unread",
+            VALUE_UNREAD,
             format!(
                 "no template of chart `{}` reads `{}`",
                 chart.name(),

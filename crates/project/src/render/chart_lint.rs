@@ -38,11 +38,9 @@ pub(super) fn add_lint_errors(
     rendering.only_marked = rendering.output.files.len() - used;
 }
 
-/// Whether the chart is an archive, or is where `seaworthy charts` or kustomize unpack their downloads.
+/// Whether the chart is an archive, or is where kustomize unpacks its downloads.
 fn is_download(directory: &str, chart: &Chart) -> bool {
     let (name, version) = (chart.name(), chart.version().trim_start_matches('v'));
     let is_of_kustomize = |prefix| directory.ends_with(&format!("{name}-{prefix}{version}/{name}"));
-    directory.ends_with(".tgz")
-        || directory.starts_with(".seaworthy/")
-        || ["", "v"].into_iter().any(is_of_kustomize)
+    directory.ends_with(".tgz") || ["", "v"].into_iter().any(is_of_kustomize)
 }

@@ -1,5 +1,6 @@
 //! Builds a kustomization together with its `helmCharts`, as `kustomize build --enable-helm` does.
 
+use seaworthy_base::files::Remote;
 use seaworthy_helm::{Release, RemoteChart, ValuesLayer};
 use seaworthy_kustomize::{ChartRequest, Value};
 
@@ -103,7 +104,7 @@ impl Job<'_> {
         self.install(&chart?, install)
     }
 
-    /// The chart in `chartHome`, where kustomize also keeps its downloads, or else the one from `seaworthy charts`.
+    /// The chart in `chartHome`, where kustomize also keeps its downloads, or else the one in the cache.
     fn find_chart(&mut self, directory: &str, entry: &Value, at: &Value) -> JobResult<String> {
         let [name, version, repository] =
             ["name", "version", "repo"].map(|key| entry.text_of(key).to_owned());
@@ -122,14 +123,18 @@ impl Job<'_> {
                     version,
                 }),
                 at,
+                entry.get("version"),
             ),
         }
     }
 
     fn values_file(&mut self, directory: &str, entry: &Value) -> JobResult<ValuesLayer> {
         let written = entry.text();
-        let Some(path) = paths::join(directory, written).filter(|_| !written.contains("://"))
-        else {
+        let path = match written.contains("://") {
+            true => Some(self.download(&Remote::file(written), entry, None)?),
+            false => paths::join(directory, written),
+        };
+        let Some(path) = path else {
             return Err(Stop::Gap(
                 entry.origin,
                 format!("values file `{written}` is not in this project"),

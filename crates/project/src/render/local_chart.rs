@@ -293,7 +293,7 @@ impl Renderer<'_> {
             misprinted,
             undecided,
             ..
-        } = super::chart::render_chart(chart, &release, budget);
+        } = chart.render_within(&release, budget);
         keep_used_files(&mut output, variant);
         rendering.anchor = Some(locate(&mut output, &chart.name_place()));
         rendering.output = output;

@@ -9,6 +9,7 @@ mod cache;
 mod chart;
 mod chart_findings;
 mod chart_lint;
+mod downloads;
 mod environments;
 mod flux;
 mod helm_charts;
@@ -27,9 +28,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use seaworthy_base::budget::{Amount, Budget};
-use seaworthy_base::files::ProjectFiles;
+use seaworthy_base::files::{Download, ProjectFiles, Remote};
 use seaworthy_base::span::{Gap, Location, RenderedText};
-use seaworthy_helm::RemoteChart;
 use seaworthy_kustomize::Removal;
 use seaworthy_yaml::Tree;
 use serde::Deserialize;
@@ -40,7 +40,7 @@ pub use branches::{
     BrokenBranch, Defect, Exploration, Inspect, Inspection, TemplateText, release_names,
 };
 pub use cache::{Memo, RenderCache};
-pub use chart_findings::{ChartInfo, RENDER_FAILED};
+pub use chart_findings::{ChartInfo, RENDER_FAILED, VALUE_UNREAD};
 pub use chart_lint::LINT_FAILED;
 pub use environments::Environments;
 pub use local_chart::{RELEASE_NAME, ValuesFile};
@@ -79,8 +79,8 @@ pub struct Rendering {
     pub undecided: Vec<Gap>,
     /// The files whose objects are in the output, or that changed them. Sorted.
     pub inputs: Vec<Arc<str>>,
-    /// The charts from elsewhere that it needs, downloaded or not.
-    pub remote_charts: Vec<RemoteChart>,
+    /// What it needs from elsewhere, downloaded or not.
+    pub downloads: BTreeMap<Remote, Download>,
     /// Set if all or a part of it comes from a chart.
     pub chart: Option<ChartInfo>,
     /// The values files of an Application: the entry of `valueFiles`, and the file.
@@ -252,6 +252,8 @@ impl<'a> Renderer<'a> {
             if budget.is_exhausted() || budget.charge(rendering.cost_of_checking()).is_err() {
                 return rendering.to_gap(OVER_BUDGET);
             }
+            rendering.downloads = files.downloads();
+            rendering.report_absent_downloads();
             // Origins also point into the files of the objects that asked for the rendering.
             let inputs = rendering
                 .output

@@ -6,6 +6,7 @@ mod buffers;
 mod chart;
 mod directory;
 mod discover;
+mod downloads;
 mod entries;
 mod exclude;
 mod files;
@@ -38,6 +39,9 @@ pub use boundary::{confine, confine_link, confine_named, create_file};
 pub use buffers::Buffers;
 pub use directory::{DirectoryError, yaml_files};
 pub use discover::{DiscoveryError, discover, discover_in, discover_snapshot, discover_tracked};
+pub use downloads::{
+    CacheRecord, CachedContent, DownloadCache, DownloadFailure, Downloads, Logins, Staging,
+};
 pub use exclude::{ExcludeError, Excludes};
 pub use git::GitError;
 pub use git_snapshot::{GitSnapshot, Since};

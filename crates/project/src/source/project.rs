@@ -5,20 +5,19 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::{env, io};
 
-use seaworthy_base::files::{ProjectFiles, ReadError};
+use seaworthy_base::files::{Download, ProjectFiles, ReadError, Remote, is_download};
 
 use super::boundary::{is_inside, project_root};
 use super::entries::{DirectoryEntries, EntryKind};
 use super::files::Storage;
 use super::gitignore::{self, GIT, IgnoredFiles};
-use super::{Excludes, resolved, shown};
-
-/// The directory of downloaded charts. It is not part of any commit.
-pub(super) const DOWNLOADS: &str = ".seaworthy/charts";
+use super::{Downloads, Excludes, GitSnapshot, resolved, shown};
 
 /// The files that a run can read: those in the repositories of the paths on the command line. Each is read once.
 #[derive(Debug, Default)]
 pub struct Project {
+    /// What it uses from elsewhere.
+    pub downloads: Downloads,
     files: Storage,
     /// The directory that contains all of `boundaries`. Paths in the project are relative to it.
     root: PathBuf,
@@ -61,11 +60,21 @@ impl Project {
     #[must_use]
     pub fn at(root: &Path) -> Self {
         let root = resolved(root);
+        let boundaries = BTreeSet::from([root.clone()]);
         Self {
-            boundaries: BTreeSet::from([root.clone()]),
+            downloads: Downloads::new(&root, &boundaries),
+            boundaries,
             root,
             reads_ignored: true,
             ..Self::default()
+        }
+    }
+
+    /// The files of a commit of the repository at `root`.
+    pub(super) fn of_commit(root: PathBuf, commit: GitSnapshot) -> Self {
+        Self {
+            files: Storage::GitSnapshot(commit.into()),
+            ..Self::at(&root)
         }
     }
 
@@ -88,10 +97,12 @@ impl Project {
             .flat_map(|first| first.ancestors());
         let root = above
             .find(|root| boundaries.iter().all(|other| other.starts_with(root)))
-            .map(Path::to_owned);
+            .map(Path::to_owned)
+            .unwrap_or_default();
         Self {
+            downloads: Downloads::new(&root, &boundaries),
             files: files.clone(),
-            root: root.unwrap_or_default(),
+            root,
             boundaries,
             named,
             excludes: excludes.clone(),
@@ -144,6 +155,9 @@ impl Project {
     /// Returns a path in the project as reports show it: below a path on the command line, or from the current directory.
     #[must_use]
     pub fn shown(&self, path: &str) -> String {
+        if is_download(path) {
+            return path.to_owned();
+        }
         let full = self.root.join(path);
         let below_named = full
             .ancestors()
@@ -186,9 +200,10 @@ impl Project {
     /// Whether an exclude pattern matches a file, or Git ignores it. The file does not have to exist.
     #[must_use]
     pub fn is_excluded(&self, path: &str) -> bool {
-        self.excluded.get(path, || {
-            self.excludes.omits_named(Path::new(&self.shown(path))) || self.is_ignored(path)
-        })
+        !is_download(path)
+            && self.excluded.get(path, || {
+                self.excludes.omits_named(Path::new(&self.shown(path))) || self.is_ignored(path)
+            })
     }
 
     /// The URLs of the Git remotes, each with the directory of its clone.
@@ -225,8 +240,7 @@ impl Project {
             && target.parent().is_some_and(|it| it.ends_with("charts"));
         let is_named_or_downloaded = |above: &Path| {
             let chart = above.join("Chart.yaml");
-            above.ends_with(DOWNLOADS)
-                || self.named.contains_key(above) && is_ignored(above)
+            self.named.contains_key(above) && is_ignored(above)
                 || chart.is_file() && is_ignored(&chart)
         };
         !is_dependency && !target.ancestors().any(is_named_or_downloaded)
@@ -288,18 +302,15 @@ impl Project {
         Ok(targets().entry(target).or_insert(bytes).clone())
     }
 
-    /// Whether a commit borrows this path from the disk, so that both sides of a change have the same downloads.
+    /// Whether a commit borrows this path from the disk, so that both sides of a change have the same dependencies.
     fn is_borrowed(&self, path: &str) -> bool {
         let is_archive = || {
             path.ends_with(".tgz")
                 && !gitignore::TrackedFiles::default().contains(&self.root.join(path))
         };
-        let is_download = Path::new(path).starts_with(DOWNLOADS);
-        let leads_to_downloads =
-            Path::new(DOWNLOADS).starts_with(path) || Path::new(path).ends_with("charts");
         matches!(self.files, Storage::GitSnapshot(_))
             && self.root.join(path).exists()
-            && (is_download || leads_to_downloads || is_archive() || self.is_ignored(path))
+            && (Path::new(path).ends_with("charts") || is_archive() || self.is_ignored(path))
     }
 
     fn list_in(&self, files: &Storage, path: &str) -> Option<BTreeSet<(String, bool)>> {
@@ -342,10 +353,20 @@ impl Project {
 
 impl ProjectFiles for Project {
     fn is_created_locally(&self, path: &str) -> bool {
-        self.read(path).is_err() && self.list(path).is_none() && self.is_ignored(path)
+        !is_download(path)
+            && self.read(path).is_err()
+            && self.list(path).is_none()
+            && self.is_ignored(path)
+    }
+
+    fn download(&self, remote: &Remote) -> Download {
+        self.downloads.get(remote)
     }
 
     fn read(&self, path: &str) -> Result<Arc<[u8]>, ReadError> {
+        if is_download(path) {
+            return self.downloads.read(path);
+        }
         let read = |files: &Storage| self.read_once(files, self.resolve(files, path)?);
         self.contents.get(path, || match read(&self.files) {
             Err(_) if self.is_borrowed(path) => read(&Storage::default()),
@@ -355,10 +376,13 @@ impl ProjectFiles for Project {
 
     fn bytes_read(&self) -> usize {
         let targets = self.targets.lock().unwrap_or_else(PoisonError::into_inner);
-        targets.values().map(|bytes| bytes.len()).sum()
+        targets.values().map(|bytes| bytes.len()).sum::<usize>() + self.downloads.bytes_read()
     }
 
     fn list(&self, path: &str) -> Option<Vec<(String, bool)>> {
+        if is_download(path) {
+            return self.downloads.list(path);
+        }
         self.listings.get(path, || {
             let mut names = self.list_in(&self.files, path);
             if matches!(self.files, Storage::GitSnapshot(_)) {

@@ -15,7 +15,6 @@ use super::files::Storage;
 use super::gitignore::{GIT, IgnoreStack, IgnoredFiles, TrackedFiles, repository};
 use super::kustomization::is_kustomization;
 use super::path::{clean, has_extension, shown};
-use super::project::DOWNLOADS;
 use super::scripts::Scripts;
 use super::{Skipped, Unlisted};
 
@@ -272,18 +271,6 @@ impl<'a> DirectoryWalk<'a> {
             Descent::In
         };
         if entry.name() == GIT {
-            return over;
-        }
-        let is_downloads = entry.path.ends_with(DOWNLOADS)
-            || entry.kind == EntryKind::Link && entry.name() == ".seaworthy";
-        if is_downloads {
-            if self.is_tracked(&directory.join(entry.name())) {
-                self.skipped.push(Skipped {
-                    path: shown(&entry.path).into(),
-                    outcome: Outcome::NotChecked,
-                    reason: "downloads are committed, so they might differ from what is installed: remove them from Git".to_owned(),
-                });
-            }
             return over;
         }
         if entry.kind == EntryKind::File && !is_manifest_name(&entry.path) {

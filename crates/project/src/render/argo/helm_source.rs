@@ -48,7 +48,11 @@ pub(super) fn render_remote(
                 .push((entry.text().to_owned(), path));
         }
     }
-    let chart = job.remote_chart(Some(remote), source.get("chart").unwrap_or(source))?;
+    let chart = job.remote_chart(
+        Some(remote),
+        source.get("chart").unwrap_or(source),
+        source.get("targetRevision"),
+    )?;
     render(job, app, source, &chart, &chart)
 }
 

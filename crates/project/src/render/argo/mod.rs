@@ -7,6 +7,7 @@ mod kustomize_source;
 
 use std::collections::BTreeSet;
 
+use seaworthy_base::files::Remote;
 use seaworthy_kustomize::Value;
 
 use super::job::{Job, JobResult, Stop};
@@ -177,16 +178,15 @@ fn render_source(
 }
 
 /// The files of the `repoURL` in `source`.
-fn checkout<'a>(job: &Job<'a>, source: &Value) -> JobResult<&'a Checkout> {
+fn checkout(job: &Job<'_>, source: &Value) -> JobResult<Checkout> {
     let url = source.get("repoURL").unwrap_or(source);
-    let repository = normalize(url.text());
-    let checkout = job.inputs.checkouts.get(&repository);
-    checkout.ok_or_else(|| {
-        Stop::Gap(
-            url.origin,
-            format!("the files of repository `{repository}` are not in this project"),
-        )
-    })
+    if let Some(checkout) = job.inputs.checkouts.get(&normalize(url.text())) {
+        return Ok(checkout.clone());
+    }
+    // Git generators call it `revision`.
+    let revision = source.get("targetRevision").or(source.get("revision"));
+    let remote = Remote::repository(url.text(), revision.map_or("", Value::text));
+    job.download_repository(&remote, url, revision)
 }
 
 /// <https://argo-cd.readthedocs.io/en/stable/user-guide/directory/>

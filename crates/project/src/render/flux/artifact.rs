@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 
-use seaworthy_base::files::{ProjectFiles, ReadError};
+use seaworthy_base::files::{Download, ProjectFiles, ReadError, Remote, is_download};
 use seaworthy_base::value::glob;
 
 use crate::render::cache::lock;
@@ -18,7 +18,7 @@ const IGNORED_BY_DEFAULT: &str = "*.jpg *.jpeg *.gif *.png *.wmv *.flv *.tar.gz 
 /// A repository without its ignored files.
 pub(in crate::render) struct Artifact<'f> {
     files: &'f dyn ProjectFiles,
-    root: &'f str,
+    root: String,
     /// `spec.ignore` of the source.
     of_source: Option<IgnorePatterns>,
     /// The `.sourceignore` of each directory that was visited.
@@ -28,27 +28,27 @@ pub(in crate::render) struct Artifact<'f> {
 impl<'f> Artifact<'f> {
     pub(in crate::render) fn new(
         files: &'f dyn ProjectFiles,
-        inputs: &'f JobInputs,
+        inputs: &JobInputs,
         settings: &RenderSettings,
     ) -> Self {
         let written = inputs
             .sources
             .first()
             .map(|source| source.text("/spec/ignore"));
+        let own = inputs.checkouts.values().next().map(|it| it.root.clone());
+        let downloaded = || super::source::other_repository(inputs)?.locate(files).ok();
         Self {
             files,
-            root: inputs
-                .checkouts
-                .values()
-                .next()
-                .map_or("", |checkout| &checkout.root),
+            root: own.or_else(downloaded).unwrap_or_default(),
             of_source: IgnorePatterns::parse(written.as_ref().unwrap_or(&settings.source_ignore)),
             of_directories: Mutex::default(),
         }
     }
 
     fn ignores(&self, file: &str) -> bool {
-        let Some(in_repository) = paths::relative(self.root, file) else {
+        let is_remote_base = is_download(file) && !is_download(&self.root);
+        let Some(in_repository) = paths::relative(&self.root, file).filter(|_| !is_remote_base)
+        else {
             return false;
         };
         if let Some(verdict) = self
@@ -93,6 +93,10 @@ impl<'f> Artifact<'f> {
 }
 
 impl ProjectFiles for Artifact<'_> {
+    fn download(&self, remote: &Remote) -> Download {
+        self.files.download(remote)
+    }
+
     fn read(&self, path: &str) -> Result<Arc<[u8]>, ReadError> {
         let bytes = self.files.read(path)?;
         if self.ignores(path) {

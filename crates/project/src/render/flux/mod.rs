@@ -4,12 +4,12 @@ mod artifact;
 mod envsubst;
 mod post_build;
 mod release;
+mod source;
 
 use seaworthy_kustomize::{Value, ValueContent};
 
-use super::job::{Job, JobResult, Stop};
+use super::job::{Job, JobResult};
 use super::paths;
-use super::repositories::Checkout;
 use super::values::{self};
 
 pub(super) use artifact::Artifact;
@@ -36,7 +36,7 @@ pub(super) fn kustomization(
         return Ok(Vec::new());
     }
     let owner = format!("Kustomization `{}`", metadata.text_of("name"));
-    let checkout = checkout(job, spec)?;
+    let checkout = source::checkout(job, spec)?;
     let path = spec.get("path").unwrap_or(spec);
     let directory = paths::below(&checkout.root, path.text());
     if job
@@ -68,18 +68,6 @@ pub(super) fn kustomization(
     }
     add_metadata(job, GROUP, metadata, spec, &mut objects);
     Ok(objects)
-}
-
-/// The files of the `sourceRef` in `spec`.
-fn checkout<'a>(job: &Job<'a>, spec: &Value) -> JobResult<&'a Checkout> {
-    job.inputs.checkouts.values().next().ok_or_else(|| {
-        let source = spec.get("sourceRef").unwrap_or(spec);
-        let (kind, name) = (source.text_of("kind"), source.text_of("name"));
-        Stop::Gap(
-            source.origin,
-            format!("the files of {kind} `{name}` are not in this project"),
-        )
-    })
 }
 
 /// The kustomization that Flux writes for a directory without one.

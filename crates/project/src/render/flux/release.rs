@@ -96,7 +96,7 @@ fn find_chart(
         (None, Some(reference)) => {
             install.build_metadata =
                 (reference.text_of("kind") == "OCIRepository").then_some(DIGEST);
-            return job.remote_chart(referenced_chart(job), reference);
+            return super::source::referenced_chart(job, reference);
         }
         (_, reference) => {
             let message = format!("{owner} must have exactly one of `chart` and `chartRef`");
@@ -117,23 +117,23 @@ fn find_chart(
             name: name.text().to_owned(),
             version: template.text_of("version").to_owned(),
         });
-        let chart = job.remote_chart(remote, name)?;
+        let chart = job.remote_chart(remote, name, template.get("version"))?;
         (chart.clone(), chart)
     } else {
-        let checkout = super::checkout(job, template)?;
+        let checkout = super::source::checkout(job, template)?;
         let chart = paths::below(&checkout.root, name.text());
         // A directory of this project can have the same name as a chart in another repository.
         let is_namesake = !checkout.is_certain
             && !chart.ends_with(".tgz")
             && !paths::exists(job.files, &paths::below(&chart, "Chart.yaml"));
-        if is_namesake || !chart.is_empty() && !paths::exists(job.files, &chart) {
+        if is_namesake || chart != checkout.root && !paths::exists(job.files, &chart) {
             return Err(job.missing_path(
                 name,
                 owner,
                 checkout.is_certain && !spec.flag("suspend"),
             ));
         }
-        (chart, checkout.root.clone())
+        (chart, checkout.root)
     };
     let files = template.items_of("valuesFiles");
     if files
@@ -155,31 +155,6 @@ fn find_chart(
     // The generation of the HelmChart.
     install.build_metadata = Some("1");
     Ok(chart)
-}
-
-/// The chart behind `chartRef`.
-fn referenced_chart(job: &Job<'_>) -> Option<RemoteChart> {
-    match &job.inputs.sources[..] {
-        [chart, source] if &*source.kind == "HelmRepository" => Some(RemoteChart {
-            repository: source.text("/spec/url"),
-            name: chart.text("/spec/chart"),
-            version: chart.text("/spec/version"),
-        }),
-        [source] => {
-            let url = source.text("/spec/url");
-            let (repository, name) = url.trim_end_matches('/').rsplit_once('/')?;
-            let version = source
-                .nodes(&["/spec/ref/semver", "/spec/ref/tag"])
-                .first()
-                .map(|node| node.text().into_owned());
-            Some(RemoteChart {
-                repository: repository.into(),
-                name: name.into(),
-                version: version.unwrap_or_default(),
-            })
-        }
-        _ => None,
-    }
 }
 
 fn add_values(job: &mut Job<'_>, spec: &Value, install: &mut Install) -> JobResult<()> {
