@@ -100,7 +100,7 @@ fn renderings(
         return match path.parent().filter(|_| is_kustomization(path)) {
             Some(directory) => Ok(vec![renderer.kustomization(&inside(directory)?, &budget)]),
             None => Err(format!(
-                "`{name}` has no valid Flux Kustomization, HelmRelease, Application or ApplicationSet"
+                "`{name}` has no valid Flux Kustomization, HelmRelease, ResourceSet, Application or ApplicationSet"
             )),
         };
     }

@@ -33,6 +33,8 @@ pub struct Cluster {
     pub external: Vec<External>,
     /// Workload roles from the configuration.
     pub roles: Vec<CustomRole>,
+    /// The hosts of the Git repositories that Flux and Argo CD pull from, in the whole project.
+    pub git_hosts: Arc<[String]>,
     /// The schemas of `--schema-location`.
     pub schemas: Arc<UserSchemas>,
 }

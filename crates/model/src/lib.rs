@@ -13,6 +13,7 @@ mod cluster;
 mod component;
 mod container;
 pub mod defaults;
+mod gitops;
 pub mod graph;
 mod images;
 mod inventory;
@@ -36,6 +37,7 @@ pub use component::{
     source_span,
 };
 pub use container::{Container, ContainerKind};
+pub use gitops::{application_sources, application_spec, git_urls};
 pub use images::{Image, images, images_of_pods};
 pub use inventory::{Inventory, Machines, has_kubespray_variables};
 pub use names::{Address, AddressBook, Hop, HopKind, canonical_host, host_of, service_of_host};

@@ -9,7 +9,7 @@ use seaworthy_yaml::Node;
 
 use crate::Object;
 
-/// A Flux Kustomization or HelmRelease, or an Argo CD Application or ApplicationSet.
+/// A Flux Kustomization, HelmRelease or ResourceSet, or an Argo CD Application or ApplicationSet.
 #[derive(Clone, Copy, Debug)]
 pub struct Deployer<'s, 't> {
     /// Its index in its set.
@@ -57,6 +57,7 @@ impl<'s, 't> Deployer<'s, 't> {
     pub fn of(index: usize, object: &'s Object<'t>) -> Option<Self> {
         let deploys = object.is("kustomize.toolkit.fluxcd.io", "Kustomization")
             || object.is("helm.toolkit.fluxcd.io", "HelmRelease")
+            || object.is("fluxcd.controlplane.io", "ResourceSet")
             || object.is("argoproj.io", "Application")
             || object.is("argoproj.io", "ApplicationSet");
         deploys.then_some(Self { index, object })
@@ -85,6 +86,7 @@ impl<'s, 't> Deployer<'s, 't> {
         match &*self.object.kind {
             "Kustomization" => "kustomize.toolkit.fluxcd.io/prune: disabled",
             "HelmRelease" => "helm.sh/resource-policy: keep",
+            "ResourceSet" => "fluxcd.controlplane.io/prune: disabled",
             _ => "argocd.argoproj.io/sync-options: Prune=false,Delete=false",
         }
     }
@@ -137,6 +139,7 @@ impl<'s, 't> Deployer<'s, 't> {
                     || has_flux_mark(object, "ssa", "ignore")
             }
             "HelmRelease" => helm_keeps || is_hook(object),
+            "ResourceSet" => has_operator_mark(object, "prune", "disabled"),
             _ if is_deleted => {
                 helm_keeps
                     || has("Delete=false")
@@ -171,7 +174,7 @@ impl<'s, 't> Deployer<'s, 't> {
     }
 
     pub(super) fn applies_server_side(self, object: &Object<'_>) -> bool {
-        self.object.kind == "Kustomization"
+        matches!(&*self.object.kind, "Kustomization" | "ResourceSet")
             || has_sync_option(object, Some(self), "ServerSideApply=true")
     }
 }
@@ -179,6 +182,7 @@ impl<'s, 't> Deployer<'s, 't> {
 pub(super) fn is_forced(object: &Object<'_>, deployer: Option<Deployer<'_, '_>>) -> bool {
     is_hook(object)
         || has_flux_mark(object, "force", "enabled")
+        || has_operator_mark(object, "force", "enabled")
         || has_sync_option(object, deployer, "Force=true")
         || deployer.is_some_and(|deployer| deployer.object.root.is_true("/spec/force"))
 }
@@ -207,6 +211,12 @@ fn has_flux_mark(object: &Object<'_>, name: &str, value: &str) -> bool {
         .iter()
         .filter_map(|map| object.root.at(map)?.get(&key));
     marks.any(|mark| mark.text().eq_ignore_ascii_case(value))
+}
+
+/// <https://fluxoperator.dev/docs/crd/resourceset/#reconciliation-configuration>
+fn has_operator_mark(object: &Object<'_>, name: &str, value: &str) -> bool {
+    let mark = object.annotation(&format!("fluxcd.controlplane.io/{name}"));
+    mark.is_some_and(|mark| mark == value)
 }
 
 fn has_sync_option(object: &Object<'_>, deployer: Option<Deployer<'_, '_>>, option: &str) -> bool {

@@ -76,6 +76,7 @@ impl JobInputs {
             .collect();
         let data = match &*resource.kind {
             "ApplicationSet" => cluster.cluster_secrets().cloned().collect(),
+            "ResourceSet" => cluster.input_providers(resource).cloned().collect(),
             _ => resource
                 .data_references()
                 .iter()
@@ -277,12 +278,8 @@ impl<'a> Job<'a> {
     /// A path that does not exist: an error if the files prove it, or else a gap.
     pub(super) fn missing_path(&self, path: &Value, owner: &str, is_certain: bool) -> Stop {
         let text = path.text();
-        // Git has no empty directories, except for submodules that are not checked out.
         let is_in_submodule = self.inputs.checkouts.values().any(|checkout| {
-            let full = paths::below(&checkout.root, text);
-            paths::ancestors(&full)
-                .find_map(|above| self.renderer.files.list(above))
-                .is_some_and(|names| names.is_empty())
+            paths::is_in_submodule(self.renderer.files, &paths::below(&checkout.root, text))
         });
         if !is_certain
             || is_in_submodule
@@ -321,9 +318,10 @@ impl<'a> Job<'a> {
                             it.text_of("kustomize.toolkit.fluxcd.io/ssa") == "IfNotPresent"
                         })
                 };
-                let object = self
-                    .import(found)?
-                    .filter(|object| self.settings.is_exact || !is_seed(object));
+                let object = self.import(found)?.filter(|object| {
+                    self.settings.is_exact
+                        || !is_seed(object) && !super::flux::is_filled_by_operator(object)
+                });
                 Ok(object.as_ref().map(data_of))
             }
             None if self.settings.is_exact && !reference.flag("optional") => Err(self.error(

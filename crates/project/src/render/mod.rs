@@ -11,6 +11,7 @@ mod chart_findings;
 mod chart_lint;
 mod downloads;
 mod environments;
+mod equivalence;
 mod flux;
 mod helm_charts;
 mod job;
@@ -43,9 +44,10 @@ pub use cache::{Memo, RenderCache};
 pub use chart_findings::{ChartInfo, RENDER_FAILED, VALUE_UNREAD};
 pub use chart_lint::LINT_FAILED;
 pub use environments::Environments;
+pub use equivalence::Rewrite;
 pub use local_chart::{RELEASE_NAME, ValuesFile};
 pub use paths::ancestors;
-pub use repositories::Repositories;
+pub use repositories::{Repositories, git_hosts};
 pub use resource::{Resource, Resources};
 pub use roots::{Candidate, Root, StartKind};
 pub use walk::RenderingNode;
@@ -221,6 +223,8 @@ impl<'a> Renderer<'a> {
                 }
                 "HelmRelease" => Job::new(self, files, &inputs, budget, flux::options())
                     .run(resource, flux::helm_release),
+                "ResourceSet" => Job::new(self, files, &inputs, budget, flux::options())
+                    .run(resource, flux::resource_set),
                 kind => {
                     let render = if kind == "Application" {
                         argo::application

@@ -45,6 +45,12 @@ pub(super) fn exists(files: &dyn ProjectFiles, path: &str) -> bool {
         .is_some_and(|names| names.iter().any(|(own, _)| own == name))
 }
 
+/// Whether a path is in a submodule that is not checked out. Git has no other empty directories.
+pub(super) fn is_in_submodule(files: &dyn ProjectFiles, path: &str) -> bool {
+    let nearest = ancestors(path).find_map(|above| files.list(above));
+    nearest.is_some_and(|names| names.is_empty())
+}
+
 /// The kustomization file of a directory.
 pub(super) fn kustomization_in(files: &dyn ProjectFiles, directory: &str) -> Option<String> {
     let mut names = files.list(directory)?.into_iter();

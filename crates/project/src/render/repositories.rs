@@ -14,8 +14,8 @@ use super::resource::{ObjectReference, Resource, Resources, text_at};
 /// How many paths of a repository must exist here before that is not taken for chance.
 const ENOUGH_PATHS: usize = 2;
 
-/// The source that `flux bootstrap` creates for the repository that it writes to.
-const BOOTSTRAP_SOURCE: &str = "GitRepository flux-system";
+/// The source that `flux bootstrap` or the Flux Operator creates for the repository of the cluster.
+const BOOTSTRAP_SOURCES: [&str; 2] = ["GitRepository flux-system", "OCIRepository flux-system"];
 
 /// The repositories that objects refer to.
 #[derive(Clone, Debug, Default)]
@@ -146,13 +146,14 @@ impl Repositories {
             let repositories = self.existing.get(root)?;
             let count = repositories.get(&used.repository)?.len();
             let is_likely = count >= ENOUGH_PATHS
-                || used.repository == BOOTSTRAP_SOURCE
+                || BOOTSTRAP_SOURCES.contains(&&*used.repository)
                 || repositories.values().all(|other| other.len() <= count);
             // A second repository can have the same layout as the one that Flux was bootstrapped from.
             let is_second = has_other_url
-                && repositories
-                    .get(BOOTSTRAP_SOURCE)
-                    .is_some_and(|own| own.len() > count);
+                && BOOTSTRAP_SOURCES
+                    .iter()
+                    .filter_map(|source| repositories.get(*source))
+                    .any(|own| own.len() > count);
             (is_likely && !is_second).then_some((count, root))
         });
         let (count, root) = roots.max_by_key(|(count, root)| (*count, root.len()))?;
@@ -162,6 +163,17 @@ impl Repositories {
             is_certain,
         })
     }
+}
+
+/// The hosts of the Git repositories that the objects in the files pull from. Sorted.
+#[must_use]
+pub fn git_hosts(files: &[super::Candidate]) -> std::sync::Arc<[String]> {
+    let resources = files.iter().flat_map(|file| &file.resources);
+    let urls = resources.flat_map(Resource::git_urls);
+    let hosts: BTreeSet<_> = urls
+        .filter_map(|url| seaworthy_model::host_of(&url))
+        .collect();
+    hosts.into_iter().collect()
 }
 
 /// The paths that an object uses; `source` is its Flux source, if that was found.
@@ -190,8 +202,23 @@ pub(super) fn used_paths(resource: &Resource, source: Option<&Resource>) -> Vec<
         },
         path: paths::below("", paths::fixed_prefix(&path)),
         url: git.map(|git| normalize(&git.text("/spec/url"))),
-        is_default_branch: reference.kind == "GitRepository" && git.is_none_or(is_plain),
+        is_default_branch: match &*reference.kind {
+            "GitRepository" => git.is_none_or(is_plain),
+            "OCIRepository" => source.is_none_or(follows_newest),
+            _ => false,
+        },
     }]
+}
+
+/// Whether an OCIRepository takes the newest artifact, which `flux push artifact` makes of the default branch.
+fn follows_newest(source: &Resource) -> bool {
+    let [digest, range, tag] =
+        ["digest", "semver", "tag"].map(|key| source.text(&format!("/spec/ref/{key}")));
+    digest.is_empty()
+        && match &*range {
+            "" => tag == "latest" || is_default_branch(&tag),
+            range => matches!(range, "*" | "x") || range.starts_with('>') && !range.contains('<'),
+        }
 }
 
 fn argo_paths(resource: &Resource) -> Vec<UsedPath> {
@@ -221,7 +248,9 @@ fn argo_paths(resource: &Resource) -> Vec<UsedPath> {
             repository: url.clone(),
             path: paths::below("", paths::fixed_prefix(&path)),
             url: Some(url),
-            is_default_branch: is_default_branch(&text_at(source, "/targetRevision")),
+            is_default_branch: ["/targetRevision", "/revision"]
+                .iter()
+                .all(|pointer| is_default_branch(&text_at(source, pointer))),
         }
     };
     sources

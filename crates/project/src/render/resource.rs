@@ -47,7 +47,9 @@ impl Resource {
     /// Whether a text might contain a Flux or Argo CD object. Much faster than parsing it.
     #[must_use]
     pub fn may_be_in(text: &str) -> bool {
-        contains!(text, ".toolkit.fluxcd.io/v") || contains!(text, "argoproj.io/v")
+        contains!(text, ".toolkit.fluxcd.io/v")
+            || contains!(text, "argoproj.io/v")
+            || contains!(text, "fluxcd.controlplane.io/v")
     }
 
     /// Reads the objects of a file.
@@ -97,7 +99,7 @@ impl Resource {
     pub fn deploys(&self) -> bool {
         matches!(
             &*self.kind,
-            "Kustomization" | "HelmRelease" | "Application" | "ApplicationSet"
+            "Kustomization" | "HelmRelease" | "ResourceSet" | "Application" | "ApplicationSet"
         )
     }
 
@@ -113,6 +115,18 @@ impl Resource {
         self.nodes(&["/spec/patches/*/target/kind"])
             .iter()
             .any(|kind| kind.text() == "Kustomization")
+    }
+
+    /// The URLs of the Git repositories that it pulls from.
+    #[must_use]
+    pub fn git_urls(&self) -> Vec<String> {
+        let urls = self
+            .root()
+            .map(|root| seaworthy_model::git_urls(&self.kind, root));
+        urls.into_iter()
+            .flatten()
+            .map(|url| url.text().into_owned())
+            .collect()
     }
 
     /// The mapping that holds the object.
@@ -235,6 +249,19 @@ impl Resources {
         named.filter(|one| *one.kind == reference.kind)
     }
 
+    /// The ResourceSetInputProviders that a ResourceSet can refer to.
+    pub(super) fn input_providers<'s>(
+        &'s self,
+        set: &'s Resource,
+    ) -> impl Iterator<Item = &'s Resource> {
+        let is_provider = |one: &&Resource| {
+            &*one.kind == "ResourceSetInputProvider" && one.namespace == set.namespace
+        };
+        self.by_name
+            .values()
+            .filter_map(move |named| named.iter().rfind(is_provider))
+    }
+
     /// The Secrets that register clusters with Argo CD.
     pub(super) fn cluster_secrets(&self) -> impl Iterator<Item = &Resource> {
         let secrets = self
@@ -253,8 +280,11 @@ pub(super) fn text_at(node: Node<'_>, pointer: &str) -> String {
 
 fn is_relevant(object: &Object<'_>) -> bool {
     match (object.group(), &*object.kind) {
-        ("", "ConfigMap" | "Secret") | ("source.toolkit.fluxcd.io", _) => true,
-        ("kustomize.toolkit.fluxcd.io", "Kustomization")
+        ("", "ConfigMap" | "Secret")
+        | ("source.toolkit.fluxcd.io", _)
+        | ("fluxcd.controlplane.io", "ResourceSetInputProvider") => true,
+        ("fluxcd.controlplane.io", "ResourceSet")
+        | ("kustomize.toolkit.fluxcd.io", "Kustomization")
         | ("helm.toolkit.fluxcd.io", "HelmRelease")
         | ("argoproj.io", "Application" | "ApplicationSet") => !object.is_patch(),
         _ => false,

@@ -109,3 +109,33 @@ pub(super) fn replace_strings<E>(
         .iter_mut()
         .try_for_each(|item| replace_strings(item, marker, replace))
 }
+
+/// The parameter that a one-line template inserts, if it is the only one. That is what differs between the results.
+pub(super) fn only_parameter<'v>(template: &str, parameters: &'v Value) -> Option<&'v Value> {
+    let (name, rest) = template.split_once("{{")?.1.split_once("}}")?;
+    let parameter = match name.trim().trim_start_matches('$').strip_prefix('.') {
+        Some(path) => parameters.at(&path.split('.').collect::<Vec<_>>()),
+        None => parameters.get(name.trim()),
+    };
+    parameter.filter(|_| !rest.contains("{{") && !template.contains('\n'))
+}
+
+/// Whether a label selector matches a flat mapping.
+pub(super) fn selects(selector: &Value, labels: &Value) -> bool {
+    let holds = |expression: &Value| {
+        let label = labels.get(expression.text_of("key")).map(Value::text);
+        let is_listed = expression
+            .items_of("values")
+            .iter()
+            .any(|value| Some(value.text()) == label);
+        match expression.text_of("operator") {
+            "In" => is_listed,
+            "NotIn" => !is_listed,
+            "Exists" => label.is_some(),
+            _ => label.is_none(),
+        }
+    };
+    let mut wanted = selector.entries_of("matchLabels").iter();
+    wanted.all(|entry| labels.get(&entry.key).map(Value::text) == Some(entry.value.text()))
+        && selector.items_of("matchExpressions").iter().all(holds)
+}

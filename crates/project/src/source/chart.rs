@@ -136,9 +136,20 @@ impl ChartDirectories {
                 .iter()
                 .any(|word| line.contains(word))
         };
+        // A manifest whose actions read no field or variable of Go is a template for another program.
+        let is_manifest = ["apiVersion:", "kind:"]
+            .iter()
+            .all(|key| text.lines().any(|line| line.starts_with(key)));
+        let might_be_go = |line: &str| {
+            !is_manifest
+                || ["{.", " .", "(.", "$"]
+                    .iter()
+                    .any(|start| line.contains(start))
+        };
         text.lines().any(|line| {
             line.contains("{{")
-                && (is_helm(line) || seaworthy_base::value::placeholder::is_action(line))
+                && (is_helm(line)
+                    || seaworthy_base::value::placeholder::is_action(line) && might_be_go(line))
         })
     }
 

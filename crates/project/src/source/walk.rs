@@ -275,7 +275,7 @@ impl<'a> DirectoryWalk<'a> {
         }
         if entry.kind == EntryKind::File && !is_manifest_name(&entry.path) {
             self.scripts.add_file(&entry.path);
-            if !is_template_name(&entry.path) {
+            if !is_template_name(&entry.path) && !is_jsonnet(&entry.path) {
                 return Descent::In;
             }
         }
@@ -295,6 +295,7 @@ impl<'a> DirectoryWalk<'a> {
                 tree.directories.push(place.into());
             }
             EntryKind::Link => self.links.push((entry.path, place)),
+            EntryKind::File if is_jsonnet(&entry.path) => self.skip_jsonnet(&entry.path),
             EntryKind::File if !is_manifest_name(&entry.path) => self.skip_template(&entry.path),
             EntryKind::File => self.found.push(FoundFile {
                 identity: place,
@@ -328,6 +329,24 @@ impl<'a> DirectoryWalk<'a> {
         }
     }
 
+    /// Records a Jsonnet program as not checked, unless jsonnet-bundler has downloaded it.
+    fn skip_jsonnet(&mut self, path: &Path) {
+        let is_downloads = |directory: &Path| {
+            directory.ends_with("vendor")
+                && self
+                    .files
+                    .is_file(&directory.with_file_name("jsonnetfile.json"))
+        };
+        if !path.ancestors().any(is_downloads) {
+            self.skipped.push(Skipped {
+                path: shown(path).into(),
+                outcome: Outcome::NotChecked,
+                reason: "Jsonnet is not evaluated: pipe its output into `seaworthy check -`"
+                    .to_owned(),
+            });
+        }
+    }
+
     fn skip(&mut self, path: &Path, reason: &str) {
         self.skipped.push(Skipped {
             path: shown(path).into(),
@@ -346,6 +365,12 @@ fn is_inventory(path: &Path) -> bool {
     let names = ["inventory.ini", "hosts.ini"];
     path.file_name()
         .is_some_and(|name| names.iter().any(|known| name == *known))
+}
+
+/// Libraries (`.libsonnet`) have no output, and hidden files such as `.drone.jsonnet` configure other tools.
+fn is_jsonnet(path: &Path) -> bool {
+    let is_hidden = |name: &std::ffi::OsStr| name.as_encoded_bytes().starts_with(b".");
+    has_extension(path, &["jsonnet"]) && !path.file_name().is_some_and(is_hidden)
 }
 
 fn is_template_name(path: &Path) -> bool {

@@ -3,7 +3,7 @@
 use seaworthy_base::span::Gap;
 use seaworthy_kustomize::{Value, ValueContent, to_json};
 
-use super::generators;
+use super::{generators, mistakes};
 use crate::render::job::{Job, JobResult, Stop};
 use crate::render::values;
 
@@ -31,6 +31,11 @@ pub(in crate::render) fn application_set(
             reason: "the Applications depend on the time or a random value".to_owned(),
         });
     }
+    if !engine.is_go
+        && let Some(template) = spec.get("template")
+    {
+        mistakes::go_syntax(job, template);
+    }
     let (mut applications, mut output) = (Vec::new(), 0);
     for generator in spec.items_of("generators") {
         let Some(mut template) = spec.get("template").cloned() else {
@@ -55,6 +60,7 @@ pub(in crate::render) fn application_set(
             applications.push(application);
         }
     }
+    mistakes::unfilled_parameters(job, engine, &applications);
     Ok(applications)
 }
 
@@ -171,7 +177,7 @@ impl TemplateLanguage {
             match text {
                 Ok(text) => Ok(Value::string(
                     text,
-                    only_parameter(string.text(), parameters)
+                    values::only_parameter(string.text(), parameters)
                         .unwrap_or(string)
                         .origin,
                 )),
@@ -204,14 +210,4 @@ fn replace_names(template: &str, parameters: &Value) -> String {
         rest = after;
     }
     text + rest
-}
-
-/// The parameter that a one-line template inserts, if it is the only one. That is what differs between the Applications.
-fn only_parameter<'v>(template: &str, parameters: &'v Value) -> Option<&'v Value> {
-    let (name, rest) = template.split_once("{{")?.1.split_once("}}")?;
-    let parameter = match name.trim().strip_prefix('.') {
-        Some(path) => parameters.at(&path.split('.').collect::<Vec<_>>()),
-        None => parameters.get(name.trim()),
-    };
-    parameter.filter(|_| !rest.contains("{{") && !template.contains('\n'))
 }

@@ -7,7 +7,7 @@ use seaworthy_kustomize::{Value, ValueContent};
 use super::application_set::TemplateLanguage;
 use crate::render::job::{Job, JobResult, Stop, data_of};
 use crate::render::paths;
-use crate::render::values::{self};
+use crate::render::values::{self, selects};
 use crate::source::PathPattern;
 
 pub(super) const UNKNOWN_CLUSTERS: &str = "only Argo CD knows all clusters of this ApplicationSet";
@@ -49,6 +49,7 @@ pub(super) fn generate(
         other => {
             job.builder
                 .add_gap(entry.origin, format!("generator `{other}` needs a server"));
+            job.rendering.is_partial |= !job.settings.is_exact;
             Vec::new()
         }
     };
@@ -120,10 +121,14 @@ fn list(job: &Job<'_>, engine: TemplateLanguage, options: &Value) -> JobResult<V
 }
 
 fn git(job: &mut Job<'_>, engine: TemplateLanguage, options: &Value) -> JobResult<Vec<Value>> {
-    let root = &super::checkout(job, options)?.root;
+    let checkout = super::checkout(job, options)?;
     let wants_directories = !options.items_of("directories").is_empty();
-    let mut elements = Vec::new();
-    for (path, pattern) in matching_paths(job, root, options, wants_directories) {
+    let (root, mut elements) = (&checkout.root, Vec::new());
+    let (found, has_matches) = matching_paths(job, root, options, wants_directories);
+    if !has_matches && checkout.is_certain {
+        super::mistakes::unmatched_patterns(job, root, options, wants_directories);
+    }
+    for (path, pattern) in found {
         let documents = match wants_directories {
             true => Vec::new(),
             false => job.builder.read_documents(&paths::below(root, &path))?,
@@ -158,13 +163,13 @@ fn git(job: &mut Job<'_>, engine: TemplateLanguage, options: &Value) -> JobResul
     Ok(elements)
 }
 
-/// The paths that a Git generator selects, each with its pattern.
+/// The paths that a Git generator selects, each with its pattern, and whether any path matched before the exclusions.
 fn matching_paths<'v>(
     job: &Job<'_>,
     root: &str,
     options: &'v Value,
     wants_directories: bool,
-) -> BTreeMap<String, &'v Value> {
+) -> (BTreeMap<String, &'v Value>, bool) {
     let compile = |pattern: &str| match wants_directories {
         _ if job
             .budget
@@ -203,11 +208,12 @@ fn matching_paths<'v>(
             !is_hidden && !is_too_deep
         });
     }
+    let has_matches = !found.is_empty();
     for entry in entries.iter().filter(|entry| entry.flag("exclude")) {
         let matcher = compile(entry.text_of("path"));
         found.retain(|path, _| !matcher.matches(path));
     }
-    found
+    (found, has_matches)
 }
 
 fn path_parameters(engine: TemplateLanguage, directory: &str, file: &str, at: &Value) -> Value {
@@ -312,8 +318,9 @@ fn matrix(
             "nest a second `matrix` to combine three",
         ));
     };
-    let mut elements = Vec::new();
-    for outer in generate(job, engine, first, depth + 1)? {
+    let (outers, mut elements) = (generate(job, engine, first, depth + 1)?, Vec::new());
+    let warnings = job.rendering.warnings.len();
+    for outer in outers {
         // The `values` of the second generator can also use its own parameters, so they are rendered later.
         let mut second = second.clone();
         let extra = second
@@ -352,6 +359,11 @@ fn matrix(
             return Err(too_many(options));
         }
     }
+    // The second generator does not have to match for each element of the first.
+    let is_unmatched = elements.is_empty() && !job.rendering.is_partial;
+    job.rendering
+        .warnings
+        .truncate(warnings + usize::from(is_unmatched));
     Ok(elements)
 }
 
@@ -374,8 +386,13 @@ fn merge(
     }
     let mut merged = BTreeMap::new();
     for (index, generator) in generators.iter().enumerate() {
-        let mut by_key = BTreeMap::new();
-        for element in generate(job, engine, generator, depth + 1)? {
+        let (mut by_key, warnings) = (BTreeMap::new(), job.rendering.warnings.len());
+        let elements = generate(job, engine, generator, depth + 1)?;
+        if index > 0 {
+            // It only overrides parameters, so it can be empty.
+            job.rendering.warnings.truncate(warnings);
+        }
+        for element in elements {
             let flat = flatten(&element);
             let key: Vec<_> = keys
                 .iter()
@@ -398,26 +415,6 @@ fn merge(
         }
     }
     Ok(merged.into_values().collect())
-}
-
-/// Whether a label selector matches a flat mapping.
-fn selects(selector: &Value, labels: &Value) -> bool {
-    let holds = |expression: &Value| {
-        let label = labels.get(expression.text_of("key")).map(Value::text);
-        let is_listed = expression
-            .items_of("values")
-            .iter()
-            .any(|value| Some(value.text()) == label);
-        match expression.text_of("operator") {
-            "In" => is_listed,
-            "NotIn" => !is_listed,
-            "Exists" => label.is_some(),
-            _ => label.is_none(),
-        }
-    };
-    let mut wanted = selector.entries_of("matchLabels").iter();
-    wanted.all(|entry| labels.get(&entry.key).map(Value::text) == Some(entry.value.text()))
-        && selector.items_of("matchExpressions").iter().all(holds)
 }
 
 /// Joins nested keys with dots.

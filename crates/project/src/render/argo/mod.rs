@@ -4,6 +4,7 @@ mod application_set;
 mod generators;
 mod helm_source;
 mod kustomize_source;
+mod mistakes;
 
 use std::collections::BTreeSet;
 

@@ -4,6 +4,7 @@ mod artifact;
 mod envsubst;
 mod post_build;
 mod release;
+mod resource_set;
 mod source;
 
 use seaworthy_kustomize::{Value, ValueContent};
@@ -14,6 +15,7 @@ use super::values::{self};
 
 pub(super) use artifact::Artifact;
 pub(super) use release::helm_release;
+pub(super) use resource_set::{is_filled_by_operator, resource_set};
 
 const GROUP: &str = "kustomize.toolkit.fluxcd.io";
 
