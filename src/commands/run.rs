@@ -108,6 +108,7 @@ impl Run {
             .with_helm(options.helm_version, &self.values)
             .with_typed_paths(options.are_paths_typed && !is_hook())
             .exploring_charts(self.configuration.explores_charts())
+            .showing_more(!options.show.is_empty())
             .with_variants(variants);
         let linter = if options.isolated {
             linter

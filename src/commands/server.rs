@@ -50,6 +50,7 @@ fn check(options: &Options, cache: &RenderCache, results: &ResultCache) -> Resul
     let baseline = baseline(options, &run.configuration)?;
     let linter = run
         .linter(options)
+        .showing_more(true)
         .caching(cache)
         .with_unsaved(options.buffers.unsaved())
         .with_result_cache(results)

@@ -79,6 +79,7 @@ impl ResultCache {
             set.may_be_patched,
             set.is_undeployed,
             set.is_in_failed_build,
+            &set.cluster.git_hosts,
             today,
         );
         let key = (

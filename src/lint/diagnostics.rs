@@ -103,8 +103,7 @@ fn violation(
         message: message.clone(),
     });
     let at = text.locate(diagnostic.location);
-    let fix =
-        (id == "kustomize-field-deprecated").then(|| fix::fix_deprecated_field(text.file(at), at));
+    let fix = (id == super::rewrites::RULE).then(|| fix::fix_deprecated_field(text.file(at), at));
     let violation = Violation {
         fix: fix.flatten(),
         case: words.next().map(Arc::from),

@@ -42,7 +42,7 @@ pub(super) struct FileSet {
 pub(super) enum GroupedBy {
     Stream,
     Directory,
-    /// Two files of the directory define the same object, so each file is checked alone.
+    /// Two files of the directory define the same object, so each of them is checked alone.
     Alternative,
     Kustomization,
     /// One rendering of a chart.
@@ -167,6 +167,7 @@ impl FileSet {
             .map(|directory| rendered.project.shown(directory))
             .collect();
         for set in sets {
+            set.cluster.git_hosts = rendered.git_hosts.clone();
             set.is_undeployed = is_gitops
                 && set.grouped_by != GroupedBy::Cluster
                 && !set.parts.iter().any(is_deployed);
@@ -361,7 +362,9 @@ impl FileSet {
         match grouped_by {
             GroupedBy::Stream => "one stream".into(),
             GroupedBy::Directory => format!("directory {name}").into(),
-            GroupedBy::Alternative => format!("each file in {name} separately").into(),
+            GroupedBy::Alternative => {
+                format!("directory {name}, with each alternative separately").into()
+            }
             GroupedBy::Kustomization | GroupedBy::Unbuilt => format!("kustomization {name}").into(),
             GroupedBy::GitOps | GroupedBy::RemoteChange => format!("GitOps root {name}").into(),
             GroupedBy::Chart => format!("chart {name}").into(),

@@ -84,7 +84,7 @@ impl History {
         *self = Self::Comparing(Box::new(past));
     }
 
-    /// Records a set, or compares it with its previous version. `alternatives` are its files, if each is applied alone.
+    /// Records a set, or compares it with its previous version. `alternatives` are its parts, if they are not applied together.
     pub(super) fn visit<'t>(
         &'t self,
         file_set: &FileSet,
@@ -196,10 +196,12 @@ impl BaseSets {
             set.change().map(|change| change.summary(is_new)),
         );
         for alternative in alternatives {
-            if let Some(first) = alternative.objects.first() {
-                alternative.compare_with(previous(&|path| {
-                    *path == *inputs[first.source.0 as usize].path
-                }));
+            let objects = alternative.objects.iter();
+            let paths: FxHashSet<_> = objects
+                .map(|it| &*inputs[it.source.0 as usize].path)
+                .collect();
+            if !paths.is_empty() {
+                alternative.compare_with(previous(&|path| paths.contains(path)));
             }
         }
     }

@@ -1,5 +1,6 @@
 //! The pipeline, from the discovered files to a report. `pipeline.rs` has its steps.
 
+mod alternatives;
 mod branches;
 mod cache;
 mod chart_version;
@@ -30,6 +31,7 @@ mod purpose;
 mod rendered;
 mod report_builder;
 mod requested;
+mod rewrites;
 mod set;
 mod snapshot;
 mod source_map;
@@ -89,6 +91,7 @@ pub struct Linter<'r> {
     enforced: enforce::Enforced<'r>,
 
     hashes_lines: bool,
+    shows_more: bool,
     history: History,
     base: Option<BaseResult>,
     baseline: Option<&'r Baseline>,
@@ -201,6 +204,7 @@ impl<'r> Linter<'r> {
             as_written,
             engine,
             hashes_lines: false,
+            shows_more: true,
             history: History::None,
             base: None,
             baseline: None,
@@ -225,6 +229,13 @@ impl<'r> Linter<'r> {
     #[must_use]
     pub fn with_variants(mut self, variants: &'r [RuleVariant]) -> Self {
         self.variants = variants.iter().map(VariantEngine::new).collect();
+        self
+    }
+
+    /// Whether the user can see findings that are hidden or have the severity `info`. If not, their costly fixes are left out.
+    #[must_use]
+    pub fn showing_more(mut self, shows_more: bool) -> Self {
+        self.shows_more = shows_more;
         self
     }
 

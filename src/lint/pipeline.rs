@@ -53,6 +53,7 @@ impl Linter<'_> {
             .as_ref()
             .map(|base| base.compare(self, &mut report, &project.rendered));
         visibility::decide(self, &mut report, existing.unwrap_or_default());
+        super::rewrites::withhold(self, &project.rendered, &mut report.findings);
         report.likely_template = project
             .purposes
             .likely_template(&report.findings, &discovery.charts);

@@ -25,6 +25,8 @@ pub(super) struct RenderedProject<'p> {
     pub(super) roots: Vec<(Root, Vec<SetRendering>)>,
     /// With `enforce`: the bases and the charts, each rendered by itself.
     pub(super) included: Vec<SetRendering>,
+    /// The hosts that Flux and Argo CD pull from. Sorted.
+    pub(super) git_hosts: Arc<[String]>,
     /// The discovered files by their paths in the project.
     files: FxHashMap<Arc<str>, KnownFile>,
     /// The sources whose objects are checked through renderings, and whether one of those is meant for production.
@@ -109,6 +111,7 @@ impl<'p> RenderedProject<'p> {
             cache: RenderCache::default(),
             roots: Vec::new(),
             included: Vec::new(),
+            git_hosts: Arc::default(),
             files: FxHashMap::default(),
             consumed: FxHashMap::default(),
         };
@@ -136,6 +139,7 @@ impl<'p> RenderedProject<'p> {
             return rendered;
         }
         candidates.sort_by(|left, right| left.path.cmp(&right.path));
+        rendered.git_hosts = seaworthy_project::render::git_hosts(&candidates);
         let version = linter.policies[0].cluster.versions.last();
         let values = linter.values.iter().map(|(file, text)| ValuesFile {
             path: project
@@ -205,7 +209,6 @@ impl<'p> RenderedProject<'p> {
         let mut parts: Vec<SetRendering> = Vec::new();
         for unit in root.units.drain(..) {
             let rendering = &unit.rendering;
-
             let file = unit
                 .owner
                 .as_ref()

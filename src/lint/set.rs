@@ -1,23 +1,23 @@
 //! Checks one set: parses its texts, runs the rules, and builds the findings.
 
 use std::cell::OnceCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use rustc_hash::FxHashMap;
 use seaworthy_api::CustomKinds;
 use seaworthy_base::finding::{
     Concern, Confidence, FileCoverage, FileSetInfo, Outcome, RuleClass, Violation,
 };
-use seaworthy_base::span::{Location, SourceId};
+use seaworthy_base::span::Location;
 use seaworthy_engine::{Engine, Reads, Rule, RuleViolation};
 use seaworthy_model::change::Deployer;
 use seaworthy_model::{ChartValues, ComponentViews, ObjectSet};
 use seaworthy_project::source::SourceKind;
 use seaworthy_yaml::Tree;
 
+use super::alternatives::Alternatives;
 use super::file_policy::SetPolicies;
-use super::file_set::{DuplicateObject, FileSet, GroupedBy};
+use super::file_set::{FileSet, GroupedBy};
 use super::finding_builder::FindingBuilder;
 use super::load::{as_written, describe_renderings, object_set, values_files};
 use super::mask::Secrets;
@@ -34,7 +34,7 @@ use super::{
 /// Passes a set to a [`super::Observer`].
 pub(super) type ShowSet<'s> = dyn FnMut(&ObjectSet<'_>, &str, &PlaceOf<'_>) + 's;
 
-/// Checks the texts as one set. In a directory of alternatives, each file is checked alone.
+/// Checks the texts as one set. In a directory with alternatives, each of those is checked alone.
 pub(super) fn lint(
     linter: &Linter<'_>,
     file_set: &FileSet,
@@ -76,7 +76,7 @@ pub(super) fn lint(
         (file_set, purposes),
     );
     let duplicate = (file_set.grouped_by == GroupedBy::Directory)
-        .then(|| duplicate_object(&set, inputs))
+        .then(|| Alternatives::find(&set, inputs))
         .flatten();
     let name = file_set.title(match duplicate {
         Some(_) => GroupedBy::Alternative,
@@ -103,7 +103,9 @@ pub(super) fn lint(
         over_budget.extend(set.take_over_budget());
         show(set, &name, &|location| builder.place(location));
     };
-    let alternatives = duplicate.as_ref().map_or_else(Vec::new, |_| split(&set));
+    let alternatives = duplicate
+        .as_ref()
+        .map_or_else(Vec::new, |found| found.split(&set));
     linter
         .history
         .visit(file_set, inputs, &set, &alternatives, &|location| {
@@ -136,7 +138,11 @@ pub(super) fn lint(
         outcome.line_hashes = builder.line_hashes(outcome.findings.iter(), &outcome.secrets);
     }
     outcome.users = users_of(file_set, rendered);
-    outcome.together = describe(name, file_set.reason(duplicate.as_ref()), &outcome.entries);
+    outcome.together = describe(
+        name,
+        file_set.reason(duplicate.as_ref().map(|found| &found.first)),
+        &outcome.entries,
+    );
     outcome
 }
 
@@ -378,54 +384,6 @@ fn add_findings(
 /// Indexes the objects of a set that was not requested.
 pub(super) fn existing(file_set: &FileSet, inputs: &[Input], trees: &[Tree]) -> ObjectIndex {
     ObjectIndex::of(&object_set(file_set, inputs, trees))
-}
-
-/// The first object that two files define. Such files are not applied together.
-fn duplicate_object(set: &ObjectSet<'_>, inputs: &[Input]) -> Option<DuplicateObject> {
-    let mut first = FxHashMap::default();
-    let again = set.objects.iter().find_map(|object| {
-        let key = (
-            object.group(),
-            &object.kind,
-            &object.namespace,
-            &object.name,
-        );
-        let source = *first.entry(key).or_insert(object.source);
-        (!object.name.is_empty() && source != object.source).then_some((object, source))
-    });
-    let (object, source) = again?;
-    let path = |source: SourceId| inputs[source.0 as usize].path.clone();
-    Some(DuplicateObject {
-        object: format!("{} `{}`", object.kind, object.name),
-        files: [path(source), path(object.source)],
-    })
-}
-
-/// One set for each text.
-fn split<'t>(set: &ObjectSet<'t>) -> Vec<ObjectSet<'t>> {
-    let mut parts: BTreeMap<SourceId, ObjectSet<'t>> = BTreeMap::new();
-    let part = || {
-        let mut part = ObjectSet::of(set.cluster.clone());
-        part.custom = set.custom.clone();
-        part.is_undeployed = set.is_undeployed;
-        part.component_views = set.component_views;
-        part
-    };
-    for (source, document) in &set.documents {
-        parts
-            .entry(*source)
-            .or_insert_with(part)
-            .documents
-            .push((*source, *document));
-    }
-    for object in &set.objects {
-        parts
-            .entry(object.source)
-            .or_insert_with(part)
-            .objects
-            .push(object.clone());
-    }
-    parts.into_values().collect()
 }
 
 /// Drops the finding of a general rule if a specific rule reports the same location.

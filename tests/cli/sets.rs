@@ -258,7 +258,7 @@ fn file_sets_are_explained() {
         .says("file set: directory plain\n  because they are in one directory")
         .says("\n  - plain/one.yaml\n\n")
         .says(
-            "file set: each file in either separately\n  because `either/a.yaml` and `either/b.yaml` both define ConfigMap `one`, so they are alternatives\n  - either/a.yaml\n  - \
+            "file set: directory either, with each alternative separately\n  because `either/a.yaml` and `either/b.yaml` both define ConfigMap `one`, so they are alternatives\n  - either/a.yaml\n  - \
              either/b.yaml\n\n",
         );
     // The explanation covers the file's whole set.
