@@ -24,6 +24,8 @@ struct NamespaceContent {
     objects: Vec<usize>,
     /// The Namespace itself.
     object: Option<usize>,
+    /// The Application that sets the labels of the namespace.
+    application: Option<usize>,
 }
 
 pub(crate) fn check(context: &SetContext) {
@@ -43,6 +45,9 @@ pub(crate) fn check(context: &SetContext) {
                 _ => {}
             }
             found.objects.push(index);
+        }
+        if let Some((name, _)) = admission::managed_namespace(object) {
+            namespaces.entry(Some(name)).or_default().application = Some(index);
         }
     }
     for namespace in namespaces.values() {

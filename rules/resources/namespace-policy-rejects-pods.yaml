@@ -11,7 +11,8 @@ docs: |
   - `quota-sum`: the pods together exceed the quota.
   - `quota-count`: there are more objects than the quota allows.
   - `limit-range`: a container or claim is outside the bounds of a LimitRange.
-  - `pod-security`: a pod violates the enforced Pod Security level.
+  - `pod-security`: a pod violates the Pod Security level that the Namespace or Argo CD's `managedNamespaceMetadata`
+    enforces.
 
   Only objects in the checked files are counted, so real usage can be higher. Quotas with `scopes` and pod-level bounds
   are skipped.
@@ -20,7 +21,7 @@ links:
   - https://kubernetes.io/docs/concepts/policy/limit-range/
   - https://kubernetes.io/docs/concepts/security/pod-security-admission/
 
-needs: [core/Namespace, core/LimitRange, core/ResourceQuota]
+needs: [core/Namespace, core/LimitRange, core/ResourceQuota, argoproj.io/Application]
 help: |
   add a LimitRange with defaults, or set the container's resources:
   resources:
@@ -162,6 +163,25 @@ examples:
       kind: Ingress
       metadata: { name: web }
       spec: { defaultBackend: { service: { name: both, port: { name: web } } } }
+    - |
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: { name: agent, namespace: argocd }
+      spec:
+        destination: { name: in-cluster, namespace: agent }
+        syncPolicy:
+          syncOptions: [CreateNamespace=true]
+          managedNamespaceMetadata:
+            labels: { pod-security.kubernetes.io/enforce: baseline }
+            #                                             -------- level enforced here
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: { name: agent, namespace: agent }
+      spec:
+        hostPID: true
+        #        ^^^^ `baseline` rejects `agent`: the pod uses the host PID namespace
+        containers: [{ name: agent, image: "registry.example/agent:1.0.0" }]
   good:
     - |
       # A pod that meets `restricted`, and another that meets the pre-1.22 version that its namespace pins.

@@ -1,18 +1,26 @@
 //! Checks pods against the Pod Security level that their namespace enforces:
 //! <https://kubernetes.io/docs/concepts/security/pod-security-admission/>.
 
+use std::borrow::Cow;
+
 use seaworthy_base::value::Version;
 use seaworthy_engine::{Anchor, SetContext, label_in};
-use seaworthy_model::{Level, ObjectSet};
+use seaworthy_model::{Level, Object, ObjectSet};
 use seaworthy_yaml::Node;
 
 use super::NamespaceContent;
+use crate::ecosystem::argo_cd;
 
 pub(super) fn check(context: &SetContext, namespace: &NamespaceContent) {
-    let Some(index) = namespace.object else {
+    // A manifest of the Namespace replaces the labels of the Application.
+    let Some(index) = namespace.object.or(namespace.application) else {
         return;
     };
-    let labels = context.objects[index].root.at("/metadata/labels");
+    let managed = managed_namespace(&context.objects[index]);
+    let labels = match managed {
+        Some((_, labels)) => Some(labels),
+        None => context.objects[index].root.at("/metadata/labels"),
+    };
     let label = |name| labels.and_then(|labels| labels.get(name));
     let Some(enforced) = label("pod-security.kubernetes.io/enforce") else {
         return;
@@ -51,6 +59,18 @@ pub(super) fn check(context: &SetContext, namespace: &NamespaceContent) {
             .container(first.container)
             .labels(labels);
     }
+}
+
+/// The namespace that an Application labels in its own cluster, and the labels.
+pub(super) fn managed_namespace<'t>(object: &Object<'t>) -> Option<(Cow<'t, str>, Node<'t>)> {
+    let spec = object
+        .is(argo_cd::GROUP, "Application")
+        .then(|| object.root.get("spec"))??;
+    let (metadata, is_applied) = argo_cd::namespace_metadata(spec)?;
+    let destination = spec
+        .get("destination")
+        .filter(|it| is_applied && argo_cd::is_in_cluster(*it))?;
+    Some((destination.text_at("namespace")?, metadata.get("labels")?))
 }
 
 /// Returns the policy's minor version: the label's version, unless it is newer than the cluster.
