@@ -94,6 +94,13 @@ const OWN: &[(&str, &str)] = &[
         "chart-hook-dependency-missing",
         "it comes from a field report",
     ),
+    (
+        "argo-cd-application-invalid",
+        "it comes from a field report",
+    ),
+    ("argo-cd-project-violated", "it comes from a field report"),
+    ("argo-cd-wave-blocked", "no other linter has it"),
+    ("listen-address-loopback", "it comes from a field report"),
     ("chart-lint-failed", "it replaces `helm lint`"),
     ("build-failed", "others do not build"),
     (

@@ -1,7 +1,7 @@
 //! Backups that are stored in the cluster that they protect.
 
 use seaworthy_base::finding::{ObjectName, Severity};
-use seaworthy_engine::{SetContext, label_at_name};
+use seaworthy_engine::{Anchor, SetContext, label_at_name};
 use seaworthy_model::graph::OBJECT_STORE_HOST;
 use seaworthy_model::{Workload, host_of};
 
@@ -31,11 +31,13 @@ fn evaluate<'t>(
     reached: EndpointTarget<'t>,
 ) {
     let host = &endpoint.host;
-    let violation = |case: &str, message| {
-        context
-            .report((endpoint.object, endpoint.node), message)
-            .case(case)
+    // In a script, only the host is the target.
+    let mark = match endpoint.node.text().trim().contains(char::is_whitespace) {
+        true => Anchor::text_in(endpoint.node, host),
+        false => Anchor::Value(endpoint.node),
     };
+    let violation =
+        |case: &str, message| context.report((endpoint.object, mark), message).case(case);
     let name_of = |index: usize| {
         let object = &context.objects[index];
         object.to_string()

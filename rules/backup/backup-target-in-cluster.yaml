@@ -7,7 +7,8 @@ docs: |
   deploys MinIO this way for evaluation, and many clusters never change it.
 
   The rule reads the endpoints of Velero, K8up, VolSync, restic (in Secrets and variables), CloudNativePG, Percona,
-  Crunchy, MariaDB, Longhorn, Kasten, Stash, KubeStash and Rancher.
+  Crunchy, MariaDB, Longhorn, Kasten, Stash, KubeStash and Rancher. In a backup job, it reads the commands
+  `mc`, `aws`, `rclone` and `restic`.
 
   - A host that belongs to a workload, route or Service in the file set is an error.
   - Any other cluster DNS name (`*.svc`) is a warning.
@@ -155,6 +156,18 @@ examples:
                 config:
                   s3Url: http://minio.minio.svc:9000
                   #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: backup target `minio.minio.svc` is a cluster-internal name
+    - |
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: dump, namespace: shop}
+      spec:
+        template:
+          spec:
+            containers:
+              - name: dump
+                image: registry.example/tools:1.4.2
+                command: [sh, -c, "pg_dump shop > db.sql && aws --endpoint-url=http://s3.store.svc s3 cp db.sql s3://shop"]
+                #                                                                     ^^^^^^^^^^^^ warning: backup target `s3.store.svc` is a cluster-internal name
   good:
     - |
       apiVersion: helm.toolkit.fluxcd.io/v2
@@ -212,3 +225,14 @@ examples:
       kind: Secret
       metadata: {name: models, namespace: notebooks, labels: {opendatahub.io/dashboard: "true"}}
       stringData: {AWS_S3_ENDPOINT: "http://minio.minio.svc:9000", AWS_S3_BUCKET: models}
+    - |
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: dump, namespace: shop}
+      spec:
+        template:
+          spec:
+            containers:
+              - name: dump
+                image: registry.example/tools:1.4.2
+                command: [sh, -c, "pg_dump shop > db.sql && mc alias set near http://s3.store.svc && mc alias set far https://s3.example.com && mc mirror near far"]

@@ -60,6 +60,7 @@ pub fn endpoints<'t>(set: &ObjectSet<'t>) -> Vec<Endpoint<'t>> {
         if makes_backups(workload).is_none() {
             continue;
         }
+        found.extend(script_target(workload));
         for node in variables(workload) {
             found.extend(host(&node.text()).map(|host| Endpoint {
                 object: workload.index,
@@ -94,6 +95,39 @@ fn variables<'t>(workload: Workload<'_, 't>) -> Vec<Node<'t>> {
             && !name.contains("SOURCE")
     });
     named.filter_map(|variable| variable.get("value")).collect()
+}
+
+/// The target in the commands of a backup job. With several hosts, one of them can be a source or a second copy.
+fn script_target<'t>(workload: Workload<'_, 't>) -> Option<Endpoint<'t>> {
+    let containers = workload.pod.containers();
+    let arguments = containers.flat_map(|it| it.node.each_of(["command", "args"]));
+    let (mut before, mut targets) = (<[String; 3]>::default(), Vec::new());
+    for node in arguments.flat_map(Node::items) {
+        let text = node.text();
+        let words =
+            text.split(|c: char| c.is_whitespace() || matches!(c, '=' | '"' | '\'' | '\\' | ';'));
+        for word in words.filter(|word| !word.is_empty()) {
+            // `mc alias set NAME URL`, and the flags of `aws`, `rclone` and `restic`.
+            let is_target = match before.each_ref().map(String::as_str) {
+                ["alias", "set", _]
+                | ["host", "add", _]
+                | [.., "--endpoint-url" | "--s3-endpoint"] => true,
+                [.., flag] => matches!(flag, "-r" | "--repo") && word.contains("://"),
+            };
+            if is_target {
+                targets.push((node, host(word).filter(|_| !word.contains('$'))?));
+            }
+            before.rotate_left(1);
+            word.clone_into(&mut before[2]);
+        }
+    }
+    targets.dedup_by(|(_, one), (_, other)| one == other);
+    let [(node, host)] = <[_; 1]>::try_from(targets).ok()?;
+    Some(Endpoint {
+        object: workload.index,
+        node,
+        host,
+    })
 }
 
 /// URL schemes whose host is a cloud bucket.

@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashSet;
 use seaworthy_engine::{SetContext, label_at_name};
-use seaworthy_model::{ClusterRole, Object, Workload, WorkloadRole, host_of};
+use seaworthy_model::{ClusterRole, Object, Workload, WorkloadRole, git_urls, host_of};
 use seaworthy_yaml::Node;
 
 use super::ci;
@@ -101,17 +101,14 @@ fn pulls_from_hosted_git(context: &SetContext) -> bool {
         "github.com",
         "gitlab.com",
     ];
-    let urls = context
-        .objects
-        .iter()
-        .filter_map(|object| match &*object.kind {
-            "GitRepository" => object.root.at("/spec/url"),
-            "Application" if object.root.at("/spec/source/chart").is_none() => {
-                object.root.at("/spec/source/repoURL")
-            }
-            "ApplicationSet" => object.root.at("/spec/template/spec/source/repoURL"),
-            _ => None,
-        });
-    let mut hosts = urls.filter_map(|url| host_of(&url.text())).peekable();
-    hosts.peek().is_some() && hosts.all(|host| hosted.iter().any(|name| host.ends_with(name)))
+    let objects = context.objects.iter();
+    let urls = objects.flat_map(|object| git_urls(&object.kind, object.root));
+    let own: Vec<_> = urls.filter_map(|url| host_of(&url.text())).collect();
+    // The source is often in another directory than what it deploys.
+    let hosts = match own.is_empty() {
+        true => &context.cluster.git_hosts[..],
+        false => &own[..],
+    };
+    let is_hosted = |host: &String| hosted.iter().any(|name| host.ends_with(name));
+    !hosts.is_empty() && hosts.iter().all(is_hosted)
 }

@@ -28,6 +28,8 @@ pub(super) mod ingress_route_conflict;
 pub(super) mod ingress_tls_missing;
 #[path = "internal-traffic-policy-local.rs"]
 pub(super) mod internal_traffic_policy_local;
+#[path = "listen-address-loopback.rs"]
+pub(super) mod listen_address_loopback;
 #[path = "metadata-egress-allowed.rs"]
 pub(super) mod metadata_egress_allowed;
 #[path = "namespace-network-policy-missing.rs"]

@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use seaworthy_base::budget::MAX_COMPARED;
 use seaworthy_base::value::near::nearest;
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::{ObjectContext, ViolationBuilder};
@@ -96,11 +97,9 @@ impl<'t> ResourceRule<'t> {
             .any(|group| hint(&group.text()).is_none());
         let is_granted = |resource: &Node| {
             let text = resource.text();
-            let mut groups = built_in::groups_of(parts(&text).0).peekable();
-            match groups.peek() {
-                Some(_) => groups.any(|group| {
-                    self.has_group(group) || is_granted_elsewhere(context, group, &text)
-                }),
+            // Only the first group is certain to serve the resource today.
+            match built_in::groups_of(parts(&text).0).next() {
+                Some(group) => self.has_group(group) || is_granted_elsewhere(context, group, &text),
                 None => has_other,
             }
         };
@@ -163,7 +162,9 @@ impl<'t> ResourceRule<'t> {
                     .groups
                     .iter()
                     .filter_map(|group| built_in::closest_known(&group.text(), name));
-                let meant = meant.next()?;
+                let Some(meant) = meant.next() else {
+                    return self.custom_kind(context, *resource);
+                };
                 let message = format!(
                     "{} lists the unknown resource `{name}`; did you mean `{meant}`?",
                     context.object
@@ -187,6 +188,50 @@ impl<'t> ResourceRule<'t> {
             Some(context.report(*resource, message).case("subresource"))
         };
         self.resources.iter().filter_map(misspelled).collect()
+    }
+
+    /// Reports the kind of a custom resource in place of its plural. Resource names never have capitals.
+    fn custom_kind<'c>(
+        &self,
+        context: &'c ObjectContext<'_, 't>,
+        resource: Node<'t>,
+    ) -> Option<ViolationBuilder<'c>> {
+        let text = resource.text();
+        let (name, object) = (parts(&text).0, context.object);
+        let lower = name.to_ascii_lowercase();
+        let has_plural = self.resources.iter().any(|other| {
+            let other = other.text();
+            other != text && other.starts_with(lower.trim_end_matches('y'))
+        });
+        if self.is_built_in() || has_plural {
+            return None;
+        }
+        let report = || {
+            let message = format!("{object} lists the kind `{name}` instead of its resource name");
+            let help = "use the plural in lowercase, as `kubectl api-resources` shows it";
+            context
+                .report(resource, message)
+                .case("resource")
+                .help(help)
+        };
+        if name != lower {
+            return Some(report());
+        }
+        if name.ends_with('s') {
+            return None;
+        }
+        // A few CRDs use the singular as their plural, so the CRD decides if there is one.
+        let mut objects = context.indexed().take(MAX_COMPARED);
+        let (index, instance) = objects
+            .find(|(_, it)| it.kind.eq_ignore_ascii_case(name) && self.has_group(it.group()))?;
+        let definition = ("apiextensions.k8s.io", "CustomResourceDefinition");
+        let plural = format!("{name}s.{}", instance.group());
+        let is_proven = context.graph().cluster_wide(definition, &plural).is_some();
+        (is_proven || !context.has_crd(instance)).then(|| {
+            report()
+                .likely()
+                .label(context.name_of(index), "an object of that kind")
+        })
     }
 
     /// Reports a cluster-scoped resource in a Role.

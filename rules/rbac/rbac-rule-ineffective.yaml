@@ -15,7 +15,8 @@ docs: |
   - A Role lists cluster-scoped resources. This has severity `info`, because charts often share rules between Roles and
     ClusterRoles.
 
-  Only built-in API groups are checked. A permission that another rule of the role grants is not reported.
+  In custom API groups, only a kind in place of its plural is reported.
+  A permission that another rule of the role grants is not reported.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/rbac/#referring-to-resources
   - https://kubernetes.io/docs/reference/kubectl/generated/kubectl_api-resources/
@@ -104,6 +105,27 @@ examples:
           resourceNames: [app-leader]
           verbs: [get, create, update]
           #            ^^^^^^ Role `leader-election` restricts `create` by `resourceNames`, so it grants nothing
+    - |
+      # `extensions` no longer serves Deployments, so the first rule does not replace the second.
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRole
+      metadata: { name: reader }
+      rules:
+        - { apiGroups: [extensions], resources: [deployments], verbs: [get] }
+        - apiGroups: [apps/v1]
+        #             ^^^^^^^ ClusterRole `reader` has the invalid API group `apps/v1`; did you mean `apps`?
+          resources: [deployments]
+          verbs: [get]
+        - apiGroups: [shop.example]
+          resources: [Coupon, cart, stock]
+          #           ^^^^^^ ClusterRole `reader` lists the kind `Coupon` instead of its resource name
+          #                   ^^^^ ClusterRole `reader` lists the kind `cart` instead of its resource name
+          verbs: [get]
+      ---
+      apiVersion: shop.example/v1
+      kind: Cart
+      metadata: { name: sample }
+      #                 ------ an object of that kind
   good:
     - |
       apiVersion: rbac.authorization.k8s.io/v1

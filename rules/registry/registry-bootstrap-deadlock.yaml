@@ -15,6 +15,8 @@ docs: |
   - The operator that creates a Secret that it needs.
   - An admission webhook that must approve its pods.
 
+  A Kyverno policy that rewrites images to the registry must exclude the registry's namespace.
+
   Images with `imagePullPolicy: Never` are skipped. With a Talos `ImageCacheConfig` in the file set, the severity is
   `info`.
 links:
@@ -278,3 +280,24 @@ examples:
               - {name: dns, image: "registry.example.com/coredns/coredns:v1.12.0"}
               - {name: nginx, image: "registry.example.com/ingress-nginx/controller:v1.13.0", args: [--ingress-class=public]}
               - {name: longhorn, image: "registry.example.com/longhornio/longhorn-manager:v1.10.0"}
+    - |
+      apiVersion: kyverno.io/v1
+      kind: ClusterPolicy
+      metadata: {name: use-the-mirror}
+      spec:
+        rules:
+          - name: images
+            match: {any: [{resources: {kinds: [Pod]}}]}
+            exclude: {any: [{resources: {namespaces: [harbor]}}]}
+            mutate:
+              foreach:
+                - list: request.object.spec.containers
+                  patchStrategicMerge:
+                    spec: {containers: [{name: "{{element.name}}", image: "harbor.example.com/{{element.image}}"}]}
+      ---
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: harbor, namespace: harbor}
+      spec:
+        chart: {spec: {chart: harbor, version: 1.18.0, sourceRef: {kind: HelmRepository, name: harbor}}}
+        values: {externalURL: "https://harbor.example.com"}

@@ -36,7 +36,7 @@ pub(crate) fn check(context: &ContainerContext) {
                 }
                 Some(_) => {}
                 None => {
-                    numeric(context, port, what);
+                    numeric(context, port, what, handler.get("tcpSocket").is_some());
                 }
             }
         }
@@ -44,7 +44,7 @@ pub(crate) fn check(context: &ContainerContext) {
 }
 
 /// Reports an undeclared port number. It works, because declarations are informational.
-fn numeric(context: &ContainerContext, port: Node, what: &str) -> Option<()> {
+fn numeric(context: &ContainerContext, port: Node, what: &str, is_tcp: bool) -> Option<()> {
     let number = port.as_i64()?;
     let ports = context.node.items_at("ports");
     let mut ports = ports.filter(|port| !is_datagram(*port));
@@ -52,7 +52,7 @@ fn numeric(context: &ContainerContext, port: Node, what: &str) -> Option<()> {
         return None;
     }
     let container = context.name();
-    if let Some(listening) = listens_elsewhere(context, number) {
+    if let Some(listening) = listens_elsewhere(context, number, is_tcp) {
         let message = format!(
             "{what} of container `{container}` uses port {number}, but it listens on {}",
             listening.text()
@@ -126,8 +126,12 @@ fn elsewhere<'t>(context: &ContainerContext<'_, 't>, name: &str) -> Option<(Stri
 }
 
 /// The only declared port, if the probed number is a typo of it or the arguments confirm it. Many programs have an undeclared port
-/// for health checks, usually next to the declared one.
-fn listens_elsewhere<'t>(context: &ContainerContext<'_, 't>, probed: i64) -> Option<Node<'t>> {
+/// for health checks, usually next to the declared one. A TCP probe has no use for such a port.
+fn listens_elsewhere<'t>(
+    context: &ContainerContext<'_, 't>,
+    probed: i64,
+    is_tcp: bool,
+) -> Option<Node<'t>> {
     let ports = context.node.get("ports").filter(|ports| ports.len() == 1)?;
     let port = ports.items().next()?;
     let declared = port.get("containerPort")?;
@@ -146,7 +150,7 @@ fn listens_elsewhere<'t>(context: &ContainerContext<'_, 't>, probed: i64) -> Opt
         .text_at("name")
         .is_none_or(|name| matches!(&*name, "http" | "web"));
     let is_wrong = digits(number) == digits(probed)
-        || is_main && is_set(number) && number.abs_diff(probed) > 2;
+        || is_main && is_set(number) && (is_tcp || number.abs_diff(probed) > 2);
     let is_alone = context
         .pod
         .containers()

@@ -86,6 +86,21 @@ examples:
             #                                               ^^^^ info: liveness probe of container `api` uses the undeclared port 8081
             readinessProbe: { grpc: { port: 9000 } }
             #                               ^^^^ info: readiness probe of container `api` uses the undeclared port 9000
+    - |
+      apiVersion: v1
+      kind: Pod
+      metadata: { name: api }
+      spec:
+        containers:
+          - name: api
+            image: registry.example/api:1.4.2
+            env: [{ name: PORT, value: "3001" }]
+            ports: [{ containerPort: 3001 }]
+            #                        ---- declared here
+            livenessProbe: { tcpSocket: { port: 3000 } }
+            #                                   ^^^^ warning: liveness probe of container `api` uses port 3000, but it listens on 3001
+            readinessProbe: { httpGet: { path: /ready, port: 3002 } }
+            #                                                ^^^^ info: readiness probe of container `api` uses the undeclared port 3002
   good:
     - |
       apiVersion: v1

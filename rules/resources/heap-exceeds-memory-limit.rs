@@ -5,7 +5,7 @@ use seaworthy_engine::ContainerContext;
 use seaworthy_model::Container;
 
 use super::amount::{WrittenQuantity, amount};
-use super::heap::{MemoryKind, MemorySetting, settings};
+use super::heap::{MemoryKind, MemorySetting, file_setting, settings};
 
 pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     let limit = context.container.node.at("/resources/limits/memory");
@@ -14,7 +14,7 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     let limit = limit
         .and_then(amount)
         .filter(|limit| !limit.value.is_zero())?;
-    for setting in &settings {
+    for setting in settings.iter().chain(&file_setting(context)) {
         evaluate(context, setting, &limit);
     }
     Some(())
@@ -88,9 +88,12 @@ fn evaluate<'t>(
         return;
     };
     context
-        .report(setting.mark(), message)
+        .report(
+            (setting.config_map.unwrap_or(context.index), setting.mark()),
+            message,
+        )
         .case(case)
-        .label(limit.node, "memory limit set here");
+        .label((context.index, limit.node), "memory limit set here");
 }
 
 /// Returns the highest safe heap percentage. Elasticsearch and Kafka also need page cache:

@@ -10,7 +10,8 @@ docs: |
   Set the heap to 50–75% of the limit. For Java, use `-XX:MaxRAMPercentage=75`.
 
   The rule reads Java's `-Xmx`, Node.js's `--max-old-space-size`, and the buffer sizes of PostgreSQL, MySQL, Redis and
-  memcached. It also reads `GOMEMLIMIT`, which can equal the limit. If a flag repeats, the last value applies.
+  memcached, including those in a mounted configuration file.
+  It also reads `GOMEMLIMIT`, which can equal the limit. If a flag repeats, the last value applies.
 
   - `tight` (warning): the heap exceeds 85%, or 75% for Elasticsearch and Kafka, which rely on the page cache.
   - `inverted`: Java does not start if its initial heap exceeds the maximum.
@@ -98,6 +99,33 @@ examples:
                 #       ^^^^^^^^^^^^^^^^^^^^^^^^^ warning: `-XX:MaxRAMPercentage=95.0` is too close to the `1Gi` limit of container `java`
                 resources: { limits: { memory: 1Gi } }
                 #                              --- memory limit set here
+    - |
+      apiVersion: v1
+      kind: Pod
+      metadata: { name: stores }
+      spec:
+        volumes: [{ name: config, configMap: { name: stores } }]
+        containers:
+          - name: cache
+            image: valkey/valkey:8.1.3
+            args: [/config/cache.conf]
+            volumeMounts: [{ name: config, mountPath: /config }]
+            resources: { limits: { memory: 1Gi } }
+            #                              --- memory limit set here
+          - name: db
+            image: mariadb:11.8.3
+            volumeMounts: [{ name: config, mountPath: /etc/mysql/conf.d/memory.cnf, subPath: db }]
+            resources: { limits: { memory: 2Gi } }
+            #                              --- memory limit set here
+      ---
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: { name: stores }
+      data:
+        cache.conf: maxmemory 1gb
+        #           ^^^^^^^^^^^^^ `maxmemory 1gb` does not fit in the `1Gi` limit of container `cache`
+        db: "[mysqld]\ninnodb_buffer_pool_size = 4G\n"
+        #              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `innodb_buffer_pool_size = 4G` does not fit in the `2Gi` limit of container `db`
   good:
     - |
       apiVersion: v1
@@ -143,3 +171,27 @@ examples:
             image: registry.example/tool:1.0.0
             args: [-m, "4096"]
             resources: { limits: { memory: 1Gi } }
+    - |
+      # An argument overrides the first file, and the second is not read.
+      apiVersion: v1
+      kind: Pod
+      metadata: { name: stores }
+      spec:
+        volumes: [{ name: config, configMap: { name: stores } }]
+        containers:
+          - name: cache
+            image: valkey/valkey:8.1.3
+            args: [/config/cache.conf, --maxmemory, 512mb]
+            volumeMounts: [{ name: config, mountPath: /config }]
+            resources: { limits: { memory: 1Gi } }
+          - name: db
+            image: mariadb:11.8.3
+            volumeMounts: [{ name: config, mountPath: /samples/memory.cnf, subPath: db }]
+            resources: { limits: { memory: 2Gi } }
+      ---
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: { name: stores }
+      data:
+        cache.conf: maxmemory 1gb
+        db: innodb_buffer_pool_size = 4G

@@ -1,13 +1,17 @@
 //! Reads the memory settings of Java, Node.js, Go and databases.
 
+use rustc_hash::FxHashSet;
+use seaworthy_base::budget::MAX_COMPARED_EACH;
 use seaworthy_base::value::{ImageReference, Quantity, placeholder};
-use seaworthy_engine::Anchor;
+use seaworthy_engine::{Anchor, ContainerContext};
 use seaworthy_model::Container;
 use seaworthy_yaml::Node;
 
 /// A flag or variable that sets a memory size.
 pub(super) struct MemorySetting<'t> {
     node: Node<'t>,
+    /// The index of the ConfigMap that has it, if it is in a file.
+    pub(super) config_map: Option<usize>,
     /// The flag as it is written.
     pub(super) text: String,
     /// The kind of memory.
@@ -63,6 +67,104 @@ pub(super) fn settings(container: Container<'_>) -> Vec<MemorySetting<'_>> {
     found
 }
 
+/// Returns the buffer size in the configuration file of a database, if a ConfigMap of the set has that file.
+pub(super) fn file_setting<'t>(context: &ContainerContext<'_, 't>) -> Option<MemorySetting<'t>> {
+    let image = context.node.text_at("image")?;
+    let program = ImageReference::parse(&image)?.path.rsplit('/').next()?;
+    // The key in the file, and the same setting as an argument.
+    let (key, flag) = match program {
+        "postgres" | "postgis" | "timescaledb" | "pgvector" => {
+            ("shared_buffers", "shared_buffers=")
+        }
+        "mysql" | "mariadb" | "percona" | "percona-server" => {
+            ("innodb_buffer_pool_size", "--innodb-buffer-pool-size=")
+        }
+        "redis" | "valkey" => ("maxmemory", "--maxmemory "),
+        _ => return None,
+    };
+    let arguments = context
+        .node
+        .each_of(["command", "args"])
+        .flat_map(Node::items);
+    let arguments = arguments
+        .map(Node::text)
+        .collect::<Vec<_>>()
+        .join(" ")
+        .replace('_', "-");
+    let words: FxHashSet<_> = arguments.split([' ', '=', '\n']).collect();
+    if words
+        .iter()
+        .any(|word| word.trim_start_matches('-') == key.replace('_', "-"))
+    {
+        return None;
+    }
+    let is_read = |path: &str| {
+        let is_default = path.starts_with("/etc/mysql/") || path.starts_with("/etc/my.cnf");
+        words.contains(&*path.replace('_', "-")) || is_default && path.ends_with(".cnf")
+    };
+    let files = mounted_files(context)
+        .into_iter()
+        .filter(|(path, ..)| is_read(path));
+    let settings = files.filter_map(|(_, index, node)| {
+        let text = node.text();
+        let (line, value) = text.lines().rev().find_map(|line| {
+            let line = line.split('#').next()?.trim();
+            let (name, value) = line.split_once([' ', '\t', '='])?;
+            (name.replace('-', "_") == key)
+                .then(|| (line, value.trim_matches([' ', '\t', '=', '"', '\''])))
+        })?;
+        let (what, size) = database_buffer(program, "", &format!("{flag}{value}"))?;
+        Some(MemorySetting {
+            node,
+            config_map: Some(index),
+            text: line.to_owned(),
+            what,
+            size,
+        })
+    });
+    settings.last()
+}
+
+/// The keys of ConfigMaps that a container mounts: the path of each file, the index of its ConfigMap, and its contents.
+fn mounted_files<'t>(context: &ContainerContext<'_, 't>) -> Vec<(String, usize, Node<'t>)> {
+    let (mut files, namespace) = (Vec::new(), context.object.namespace.as_deref());
+    for mount in context
+        .node
+        .items_at("volumeMounts")
+        .take(MAX_COMPARED_EACH)
+    {
+        let volume = context.pod.volume(&mount.text_or_empty("name"));
+        let Some(source) = volume.and_then(|volume| volume.get("configMap")) else {
+            continue;
+        };
+        let name = source.text_or_empty("name");
+        let Some((index, map)) = context
+            .graph()
+            .named(("", "ConfigMap"), namespace, &name)
+            .next()
+        else {
+            continue;
+        };
+        let directory = mount.text_or_empty("mountPath");
+        for data in map.root.entries_at("data").take(MAX_COMPARED_EACH) {
+            let key = data.key_text().unwrap_or_default();
+            let mut items = source.items_at("items").take(MAX_COMPARED_EACH);
+            let file = match source.is_filled("items") {
+                true => items
+                    .find(|item| item.has_text("key", &key))
+                    .and_then(|item| item.text_at("path")),
+                false => Some(key),
+            };
+            let path = file.and_then(|file| match mount.non_empty("subPath") {
+                Some(only) => (only.text() == file).then(|| directory.to_string()),
+                None => Some(format!("{}/{file}", directory.trim_end_matches('/'))),
+            });
+            files.extend(path.map(|path| (path, index, data)));
+        }
+    }
+    files
+}
+
 fn add_variable_settings<'t>(name: &str, value: Node<'t>, out: &mut Vec<MemorySetting<'t>>) {
     let text = value.text();
     if placeholder::is_placeholder(&text) {
@@ -77,6 +179,7 @@ fn add_variable_settings<'t>(name: &str, value: Node<'t>, out: &mut Vec<MemorySe
     {
         out.push(MemorySetting {
             node: value,
+            config_map: None,
             text: text.into_owned(),
             what: MemoryKind::SoftLimit,
             size,
@@ -98,6 +201,7 @@ fn add_flags_settings<'t>(node: Node<'t>, flag: FlagParser, out: &mut Vec<Memory
         }
         out.push(MemorySetting {
             node,
+            config_map: None,
             text: word.to_owned(),
             what,
             size,
@@ -124,6 +228,7 @@ fn add_arguments_settings<'t>(container: Container<'t>, out: &mut Vec<MemorySett
             found.retain(|other| other.what != what);
             found.push(MemorySetting {
                 node,
+                config_map: None,
                 text: text.clone().into_owned(),
                 what,
                 size,

@@ -1,5 +1,6 @@
 //! Finds the workloads that a registry needs before it can serve images.
 
+mod policies;
 mod secrets;
 mod storage;
 mod webhooks;
@@ -35,7 +36,9 @@ pub(super) fn need(registries: &Registries, pull: &Pull) -> Option<RegistryNeed>
         .iter()
         .take_while(|(other, _)| *other == object);
     let by_role = roles.find_map(|(_, role)| by_role(registries, pull, *role));
-    by_role.or_else(|| webhooks::admits(registries, registry, object))
+    by_role
+        .or_else(|| webhooks::admits(registries, registry, object))
+        .or_else(|| policies::rewrites(registries, registry, pull))
 }
 
 impl RegistryNeed {
