@@ -151,6 +151,14 @@ const ADVICE: &[&str] = &[
     "rollback-history-missing",
 ];
 
+/// Rules that are errors here, because a missing object is a fact where the files show all that could create it.
+const PROVEN: &[&str] = &[
+    "config-map-ref-not-found",
+    "role-ref-not-found",
+    "service-account-not-found",
+    "volume-claim-ref-not-found",
+];
+
 /// Id, group, severity and default of every rule are decided in one list.
 fn as_in_the_catalogue(rules: &[Rule]) -> Result<(), Failed> {
     let path = shared(CATALOGUE);
@@ -192,8 +200,8 @@ fn as_in_the_catalogue(rules: &[Rule]) -> Result<(), Failed> {
                 && [": ", ": on, "]
                     .iter()
                     .any(|before| changes.contains(&format!("{before}{ours}")));
-            let is_advice = what == "severity" && ADVICE.contains(&&*rule.id);
-            if entry[what] != ours && !is_changed && !is_advice {
+            let is_listed = what == "severity" && [ADVICE, PROVEN].concat().contains(&&*rule.id);
+            if entry[what] != ours && !is_changed && !is_listed {
                 wrong.push(format!(
                     "`{}`: {what} is {ours} here and {} there",
                     rule.id, entry[what]

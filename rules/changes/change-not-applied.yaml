@@ -16,7 +16,7 @@ docs: |
   - `chart-version`: Flux installs the chart from Git. It packages the chart again only for a new version, unless
     `reconcileStrategy` is `Revision`.
   - `chart-testing`: the repository has a configuration of chart-testing, which requires a higher version. Release tools skip
-    a version that is already published.
+    a version that is already published. One new version is enough for a whole branch, so this case needs `--diff-base`.
 
   This rule needs `--since` or `--diff-base`.
 links:

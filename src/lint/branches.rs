@@ -4,12 +4,13 @@ use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
 
 use rayon::prelude::*;
-use rustc_hash::FxHashSet;
+use rustc_hash::{FxHashMap, FxHashSet};
 use seaworthy_base::files::ProjectFiles;
 use seaworthy_base::finding::{
-    ChartCoverage, Concern, Confidence, Finding, RuleClass, Severity, Violation,
+    ChartCoverage, Concern, Confidence, Finding, Purpose, RuleClass, Severity, Violation,
 };
 use seaworthy_base::span::{Location, SourceId};
+use seaworthy_base::value::path::join;
 use seaworthy_engine::{Engine, Rule};
 use seaworthy_helm::{Chart, shell_quoted};
 use seaworthy_model::{Cluster, ObjectSet, name_charts, objects, pointer_to};
@@ -86,6 +87,16 @@ impl Linter<'_> {
             &rendered.settings,
             self.cache.unwrap_or(&rendered.cache),
         );
+        let mut own = FxHashMap::<_, Vec<_>>::default();
+        for part in rendered
+            .parts()
+            .filter(|part| part.starts_at_chart && part.unit.owner.is_none())
+        {
+            let rendering = &*part.unit.rendering;
+            own.entry(rendering.directory.as_deref().unwrap_or_default())
+                .or_default()
+                .push(rendering);
+        }
         let results = charts.par_iter().flat_map_iter(|(set, defaults)| {
             let directory = defaults
                 .unit
@@ -94,7 +105,10 @@ impl Linter<'_> {
                 .as_deref()
                 .unwrap_or_default();
             let path = rendered.project.shown(directory);
-            if let Some(reason) = self.exploring.skips(rendered.project, directory) {
+            let metadata = join(directory, "Chart.yaml").unwrap_or_default();
+            let purpose = project.purposes.file_purpose(&metadata, "").purpose;
+            let skipped = (purpose == Purpose::Vendored).then_some("it is vendored");
+            if let Some(reason) = skipped.or(self.exploring.skips(rendered.project, directory)) {
                 let coverage = ChartCoverage {
                     path: path.into(),
                     stopped: Some(reason),
@@ -117,8 +131,7 @@ impl Linter<'_> {
                 .clone();
             let inspect = |texts: &[TemplateText<'_>]| inspector.inspect(project, &cluster, texts);
             let ids: Vec<_> = wanted.iter().map(|&rule| &self.rules[rule].id).collect();
-            let exploration =
-                renderer.explore(&defaults.unit.rendering, (ids, &cluster.versions), &inspect);
+            let exploration = renderer.explore(&own[directory], (ids, &cluster.versions), &inspect);
             let broken = exploration.broken.iter().filter_map(|rendering| {
                 let branch = rendering.chart.as_ref()?.branch.as_ref()?;
                 let unit = RenderingNode {
@@ -168,11 +181,11 @@ impl Linter<'_> {
         } else {
             format!("./{chart}")
         };
-        let command = format!(
-            "helm template {RELEASE_NAME} {} {}",
-            shell_quoted(&chart),
-            branch.arguments
-        );
+        let mut command = format!("helm template {RELEASE_NAME} {}", shell_quoted(&chart));
+        for file in &branch.files {
+            command += &format!(" --values {}", shell_quoted(&project.rendered.shown(file)));
+        }
+        command += &format!(" {}", branch.arguments);
         for finding in &mut result.findings {
             finding.message += &format!(" (with {})", branch.values);
             let help = finding
@@ -259,20 +272,20 @@ pub(super) fn add_new(findings: &mut Vec<Finding>, mut in_branches: Vec<Finding>
     }));
 }
 
-/// Whether a rendering is that of a chart for production with its own defaults, and the repository has the chart's source.
+/// Whether a rendering is the first one of a chart for production, and the repository has the chart's source.
 fn is_maintained_chart(part: &SetRendering) -> bool {
     let rendering = &part.unit.rendering;
-    let has_defaults = rendering
+    let is_first = rendering
         .chart
         .as_ref()
-        .is_some_and(|chart| chart.is_authors && chart.values_file.is_none());
+        .is_some_and(|chart| chart.version.is_some());
     let is_source = rendering
         .directory
         .as_ref()
         .is_some_and(|directory| !directory.ends_with(".tgz"));
     part.starts_at_chart
         && part.unit.owner.is_none()
-        && has_defaults
+        && is_first
         && is_source
         && part.purpose.is_production()
 }

@@ -161,7 +161,7 @@ pub(super) fn purpose(
         )
     } else {
         // A test cluster need not be fit for production, but a template that does not work is broken for every user.
-        let values = chart.values_file.as_ref().filter(|_| chart.is_authors)?;
+        let values = &chart.values.last().filter(|_| chart.is_authors)?.path;
         (rule.file.concern() == Concern::Readiness || text.path(first) == Some(values))
             .then_some(())?;
         Some(FilePurpose::new(
@@ -240,7 +240,7 @@ fn awaits_value(
     let is_example_host =
         *rule.group == *"network" && node.is_some_and(|node| is_example_domain(&node.text()));
     let is_incomplete = chart.expects_values
-        && chart.values_file.is_none()
+        && chart.values.is_empty()
         && (node.is_none() || rule.severity_of(violation) < Severity::Error);
     is_about_value && has_own_values && node.is_some_and(|node| is_left_blank(text, chart, node))
         || chart.is_authors && (is_example_host || is_about_value && (is_blank || is_incomplete))

@@ -71,7 +71,7 @@ impl BaseResult {
             name,
             snapshot: snapshot.clone(),
             project: past.discovery.project.clone(),
-            versions: VersionCheck::new(&past.rendered, today),
+            versions: VersionCheck::new(&past.rendered, today, snapshot.is_merge_base),
             upgrades: ChartUpgrades::new(&past.rendered),
             built: past
                 .rendered

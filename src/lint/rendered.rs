@@ -75,7 +75,8 @@ impl SetRendering {
             .map(|owner| format!("{}/{}", owner.kind, owner.name));
         let values = || {
             let chart = self.unit.rendering.chart.as_ref()?;
-            chart.environment.clone().or(chart.values_file.clone())
+            let file = chart.values.last().map(|file| file.path.clone());
+            chart.environment.clone().or(file)
         };
         (self.file.clone(), owner.or_else(values).unwrap_or_default())
     }
@@ -345,7 +346,7 @@ impl<'p> RenderedProject<'p> {
                     let short = format!("environment `{name}`");
                     return vec![short.clone(), format!("{short} of `{start}`")];
                 }
-                let values = chart.and_then(|chart| chart.values_file.as_ref());
+                let values = chart.and_then(|chart| Some(&chart.values.last()?.path));
                 let with = |file: &String| {
                     [
                         format!("`{}`", project.shown(file)),

@@ -8,6 +8,7 @@ const METADATA: &str = "charts/shop/Chart.yaml";
 const TEMPLATE: &str = "charts/shop/templates/settings.yaml";
 const README: &str = "charts/shop/README.md";
 const SINCE: &[&str] = &["--since", "HEAD", "--format", "concise"];
+const BRANCH: &[&str] = &["--diff-base", "HEAD", "--format", "concise"];
 const RELEASE: &str = "apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
 metadata: {name: shop, namespace: shop}
@@ -86,7 +87,7 @@ fn the_configuration_of_chart_testing_decides_which_charts_need_a_new_version() 
     ] {
         let repository = chart_with(&[(path, text), ("charts/shop/.helmignore", "*.md\n")]);
         repository.edit(README, "A", "The");
-        assert_eq!(repository.check(SINCE).code, Some(code), "{path}: {text}");
+        assert_eq!(repository.check(BRANCH).code, Some(code), "{path}: {text}");
     }
 }
 
@@ -99,14 +100,15 @@ fn chart_testing_needs_a_higher_version_only_for_a_chart_that_changed() {
         ("charts/new/Chart.yaml", new),
         ("charts/shop/Chart.lock", ""),
     ]);
-    repository.check(SINCE).exits(0);
+    repository.check(BRANCH).exits(0);
     repository.edit(METADATA, "1.1.0", "1.0.9");
     repository
-        .check(SINCE)
+        .check(BRANCH)
         .exits(1)
         .says("`ct.yaml` requires a version above `1.1.0`");
+    repository.hook().exits(0);
     repository.edit(METADATA, "1.0.9", "1.10.0");
-    repository.check(SINCE).exits(0);
+    repository.check(BRANCH).exits(0);
 }
 
 #[needs_program("git")]
@@ -145,4 +147,30 @@ fn a_new_environment_has_new_findings() {
     repository.git(&["add", "seaworthy.yaml"]);
     let ran = repository.hook();
     assert!((ran.stdout + &ran.stderr).contains("it is not added to Git"));
+}
+
+#[needs_program("git")]
+#[test]
+fn only_changed_charts_are_explored_and_only_new_defects_stop_a_commit() {
+    let branch = |key| format!("{{{{ if .Values.{key} }}}}\na: b: c\n{{{{ end }}}}\n");
+    let repository = chart_with(&[
+        ("charts/shop/templates/old.yaml", &branch("old")),
+        (
+            "charts/other/Chart.yaml",
+            "{apiVersion: v2, name: other, version: 1.0.0}",
+        ),
+        ("charts/other/templates/a.yaml", &branch("other")),
+    ]);
+    repository.edit(TEMPLATE, "small", "large");
+    repository
+        .check(&[SINCE, &["--show", "coverage"]].concat())
+        .exits(0)
+        .says("chart `charts/other`: not explored, because the change does not touch it")
+        .says("chart `charts/shop`: reached 1 of 1 branches");
+    repository.write(&[("charts/shop/templates/new.yaml", &branch("new"))]);
+    repository
+        .check(SINCE)
+        .exits(1)
+        .says("(with `new=true`)")
+        .keeps_quiet_about("old.yaml");
 }

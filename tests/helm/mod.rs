@@ -1,5 +1,6 @@
 //! `check` in projects with charts.
 
+mod branches;
 mod environments;
 mod lint;
 mod mistakes;

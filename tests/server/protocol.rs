@@ -201,6 +201,27 @@ fn a_changed_value_is_marked_in_the_values_file() {
 }
 
 #[test]
+fn branches_are_explored_when_the_chart_is_saved() {
+    let project = project(&CHART);
+    let mut editor = Editor::start(project.path(), &pulling());
+    let file = "templates/settings.yaml";
+    let broken = format!("{TEMPLATE}{{{{ if .Values.locked }}}}immutable: always{{{{ end }}}}\n");
+    let is_reported = |editor: &mut Editor| {
+        json!(editor.pull(file))
+            .to_string()
+            .contains("`locked=true`")
+    };
+    editor.open(file, &broken);
+    assert!(!is_reported(&mut editor));
+    write(&editor.root.join(file), &broken);
+    editor.notify(
+        "textDocument/didSave",
+        json!({"textDocument": {"uri": editor.uri(file)}}),
+    );
+    assert!(is_reported(&mut editor));
+}
+
+#[test]
 fn a_suppression_in_a_template_is_a_template_comment() {
     let project = project(&CHART);
     let mut editor = Editor::start(project.path(), &json!({}));

@@ -39,7 +39,8 @@ struct EarlierRelease {
 }
 
 impl VersionCheck {
-    pub(super) fn new(past: &RenderedProject<'_>, today: &Project) -> Self {
+    /// chart-testing wants one new version for a whole branch, so it counts only if `past` is a merge base.
+    pub(super) fn new(past: &RenderedProject<'_>, today: &Project, is_merge_base: bool) -> Self {
         let mut releases = FxHashMap::<_, EarlierRelease>::default();
         for part in past.parts().filter(|part| follows_version(part)) {
             let (rendering, release) = (&part.unit.rendering, releases.entry(part.key()));
@@ -49,7 +50,7 @@ impl VersionCheck {
         }
         Self {
             releases,
-            chart_testing: ChartTesting::find(today),
+            chart_testing: ChartTesting::find(today).filter(|_| is_merge_base),
         }
     }
 

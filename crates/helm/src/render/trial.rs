@@ -17,6 +17,8 @@ use crate::{
 pub struct Trials<'c> {
     chart: &'c Chart,
     release: Release,
+    /// How many layers of its values all trials share.
+    shared: usize,
     budget: &'c Budget,
     keys: ValueKeys,
 }
@@ -30,8 +32,6 @@ pub struct TemplateRun {
     pub output: RenderedText,
     /// Why the template stopped, or why its output is not YAML.
     pub errors: Vec<Error>,
-    /// Whether the output lacks something, because a dependency is missing.
-    pub is_incomplete: bool,
     /// What it read from the values, in order.
     pub reads: Vec<ValueRead>,
     /// The branches that it entered.
@@ -74,6 +74,7 @@ impl Chart {
             Some(work(&mut Trials {
                 chart: self,
                 release: release.clone(),
+                shared: release.values.len(),
                 budget,
                 keys: ValueKeys::default(),
             }))
@@ -88,10 +89,10 @@ impl Trials<'_> {
         &self.keys
     }
 
-    /// The defaults of the chart and its subcharts, as the templates see them.
+    /// The values that all trials start from, as the templates see them.
     #[must_use]
     pub fn defaults(&mut self) -> serde_json::Value {
-        self.release.values.clear();
+        self.release.values.truncate(self.shared);
         let heap = Heap::within(self.budget);
         let context = context(self.chart, &self.release, &heap);
         let values = super::Instance::resolve(&context)
@@ -110,7 +111,9 @@ impl Trials<'_> {
         runs: &dyn Fn(&str) -> bool,
         checks: bool,
     ) -> Trial {
-        (self.release.values, self.release.skip_schema_validation) = (values, !checks);
+        self.release.values.truncate(self.shared);
+        self.release.values.extend(values);
+        self.release.skip_schema_validation = !checks;
         let heap = Heap::within(self.budget);
         let context = context(self.chart, &self.release, &heap);
         let mut run = RenderRun::new(&context);
@@ -187,7 +190,6 @@ impl<'a> RenderRun<'_, 'a> {
         let ChartOutput {
             mut output,
             mut errors,
-            incomplete,
             ..
         } = std::mem::take(&mut self.rendering);
         output.files = self.context.paths.borrow().clone();
@@ -196,7 +198,6 @@ impl<'a> RenderRun<'_, 'a> {
             printed,
             output,
             errors,
-            is_incomplete: !incomplete.is_empty(),
             ..TemplateRun::default()
         };
         if let Some(trace) = &mut engine.trace {

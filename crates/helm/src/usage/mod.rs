@@ -61,31 +61,9 @@ impl Chart {
     /// The values that the chart's templates use without a test or default, and that are not in `values.yaml`, its comments or the schema.
     #[must_use]
     pub fn undefined_values(&self) -> Vec<UnmatchedKey> {
-        let (reads, layer, empty) = (
-            self.reads(),
-            self.root.values.as_ref(),
-            WrittenValue::default(),
-        );
-        let text = layer
-            .and_then(|layer| self.text_of(layer.path.as_ref()?))
-            .unwrap_or_default();
-        let comments = text.lines().filter_map(|line| {
-            Some(
-                line.split_once('#')?
-                    .1
-                    .split_once(':')?
-                    .0
-                    .trim_matches([' ', '#', '-']),
-            )
-        });
-        let schema = self
-            .root
-            .schema_file
-            .map_or("", |file| &self.files[file].text);
-        let documented: rustc_hash::FxHashSet<_> = comments.chain(schema.split('"')).collect();
-        let defaults = layer
-            .and_then(|layer| layer.documents().next())
-            .unwrap_or(&empty);
+        let (reads, empty) = (self.reads(), WrittenValue::default());
+        let documented = self.documented_names();
+        let defaults = self.defaults().unwrap_or(&empty);
         let (mut pending, mut found) = (vec![(ROOT, defaults, String::new())], Vec::new());
         while let Some((parent, defined, prefix)) = pending.pop() {
             let is_optional = reads[parent].is_tested && defined.entries().is_empty();

@@ -32,8 +32,8 @@ pub struct ChartInfo {
     pub environment: Option<String>,
     /// Whether all values are the chart's own, so that it is checked as its author's work.
     pub is_authors: bool,
-    /// The values file that distinguishes this rendering from others of the chart.
-    pub values_file: Option<String>,
+    /// The values files of a chart without a release. The last one distinguishes this rendering from others of the chart.
+    pub values: Vec<super::ValuesFile>,
     /// Whether the chart's own values are not enough to render it.
     pub needs_values: bool,
     /// Whether it is rendered with defaults that are not meant to be installed alone.

@@ -31,6 +31,15 @@ pub struct ValuesFile {
     pub text: String,
 }
 
+impl ValuesFile {
+    pub(super) fn read(&self, files: &dyn ProjectFiles) -> String {
+        files.read(&self.path).map_or_else(
+            |_| self.text.clone(),
+            |bytes| String::from_utf8_lossy(&bytes).into_owned(),
+        )
+    }
+}
+
 /// A chart and the values to render it with.
 #[derive(Clone, Copy, Hash)]
 struct ChartVariant<'v> {
@@ -276,10 +285,7 @@ impl Renderer<'_> {
             ..Release::default()
         };
         for file in variant.values {
-            let text = files.read(&file.path).map_or_else(
-                |_| file.text.clone(),
-                |bytes| String::from_utf8_lossy(&bytes).into_owned(),
-            );
+            let text = file.read(files);
             release.values.push(ValuesLayer::file(&file.path, &text));
             rendering.archived.insert(file.path.as_str().into(), text);
         }
@@ -348,7 +354,7 @@ impl Renderer<'_> {
         rendering.undecided = undecided.collect();
         let info = rendering.chart.insert(ChartInfo {
             is_authors: variant.is_authors,
-            values_file: variant.values.last().map(|file| file.path.clone()),
+            values: variant.values.to_vec(),
             environment: variant.environment.map(Into::into),
             version: variant.checks_files.then(|| locate(&chart.version_place())),
             needs_values,

@@ -10,7 +10,7 @@ pub(super) const INVENTED: &str = "<invented>";
 
 /// Gives one key another value.
 #[derive(Debug)]
-pub(super) struct Assignment {
+pub(super) struct ValueAssignment {
     pub(super) key: ValueKey,
     path: Vec<KeyStep>,
     value: Value,
@@ -29,10 +29,10 @@ pub(super) struct Assignment {
 #[derive(Clone, Copy)]
 pub(super) struct CurrentValues<'v> {
     pub(super) defaults: &'v Value,
-    pub(super) assignments: &'v [Arc<Assignment>],
+    pub(super) assignments: &'v [Arc<ValueAssignment>],
 }
 
-impl Assignment {
+impl ValueAssignment {
     pub(super) fn new(
         current: CurrentValues<'_>,
         key: ValueKey,
@@ -149,9 +149,9 @@ pub(super) fn is_empty(value: Option<&Value>) -> bool {
 }
 
 /// The assignments in few words.
-pub(super) fn describe(assignments: &[Arc<Assignment>]) -> String {
-    let one = |assignment: &Arc<Assignment>| {
-        let path = Assignment::dotted(&assignment.path);
+pub(super) fn describe(assignments: &[Arc<ValueAssignment>]) -> String {
+    let one = |assignment: &Arc<ValueAssignment>| {
+        let path = ValueAssignment::dotted(&assignment.path);
         match &assignment.value {
             _ if assignment.is_invented => format!("`{path}` set"),
             Value::String(text) => format!("`{path}={text}`"),
@@ -166,7 +166,10 @@ pub(super) fn describe(assignments: &[Arc<Assignment>]) -> String {
 }
 
 /// The flags of `helm template` that make the assignments.
-pub(super) fn arguments(assignments: &[Arc<Assignment>], kube_version: Option<&str>) -> String {
+pub(super) fn arguments(
+    assignments: &[Arc<ValueAssignment>],
+    kube_version: Option<&str>,
+) -> String {
     let mut flags = Vec::from_iter(
         kube_version.map(|version| format!("--kube-version {}", shell_quoted(version))),
     );
@@ -194,7 +197,7 @@ pub(super) fn arguments(assignments: &[Arc<Assignment>], kube_version: Option<&s
         };
         flags.push(format!(
             "{flag} {}",
-            shell_quoted(&format!("{}={text}", Assignment::dotted(&path)))
+            shell_quoted(&format!("{}={text}", ValueAssignment::dotted(&path)))
         ));
     }
     flags.join(" ")

@@ -7,9 +7,9 @@ use seaworthy_base::span::{RenderedText, Span};
 use seaworthy_helm::{ErrorKind, ValueKey};
 use serde_json::Value;
 
-use super::assignment::{Assignment, INVENTED, is_empty};
+use super::assignment::{INVENTED, ValueAssignment, is_empty};
 use super::destination::OutputLine;
-use super::search::Search;
+use super::search::BranchSearch;
 use super::variant::{RenderedTemplate, Variant};
 use super::{Defect, DefectId, defect_id, failure_id, failure_place};
 
@@ -17,7 +17,11 @@ use super::{Defect, DefectId, defect_id, failure_id, failure_place};
 const MAX_NEIGHBORS: usize = 24;
 
 /// A defect that is the chart's fault, the object that it misses, and the fewest assignments that show it.
-pub(super) type Blamed = (DefectId, Option<(String, String)>, Vec<Arc<Assignment>>);
+pub(super) type Blamed = (
+    DefectId,
+    Option<(String, String)>,
+    Vec<Arc<ValueAssignment>>,
+);
 
 /// A defect of a variant.
 pub(super) struct Suspect {
@@ -42,7 +46,7 @@ enum SuspectStage {
     Reference,
 }
 
-impl Search<'_, '_> {
+impl BranchSearch<'_, '_> {
     /// Returns the new defects of a variant that are the chart's fault.
     pub(super) fn blame(&mut self, variant: &Variant) -> Vec<Blamed> {
         let mut blamed = Vec::new();
@@ -234,7 +238,7 @@ impl Search<'_, '_> {
     }
 
     /// Drops each assignment that the defect does not need.
-    fn fewest(&mut self, variant: &Variant, suspect: &Suspect) -> Vec<Arc<Assignment>> {
+    fn fewest(&mut self, variant: &Variant, suspect: &Suspect) -> Vec<Arc<ValueAssignment>> {
         let mut smallest = variant.clone();
         for assignment in variant
             .assignments

@@ -21,6 +21,8 @@ pub(super) struct Destination<'t> {
     pub(super) field: Option<&'t str>,
     /// Whether a colon follows the value.
     pub(super) is_key: bool,
+    /// Whether the field has nothing before the value.
+    pub(super) is_first: bool,
     parent: Option<&'t str>,
     kind: Option<&'t str>,
 }
@@ -86,6 +88,7 @@ impl<'t> Destination<'t> {
             position,
             is_key: word.is_some_and(|word| word.ends_with(':')),
             field: (!is_text && !is_part).then(|| key(0).unwrap_or_default()),
+            is_first: first.is_some(),
             parent: key(1),
             kind,
         }

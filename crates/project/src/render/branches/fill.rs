@@ -37,6 +37,8 @@ struct Leaf {
     written_as: LeafType,
     /// Whether it is in the first or the second item of the nearest list or mapping.
     ordinal: usize,
+    /// Whether it is such an item itself.
+    is_item: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -50,7 +52,7 @@ enum LeafType {
 /// An invented value.
 pub(super) struct Filling {
     pub(super) value: Value,
-    /// See [`super::assignment::Assignment`].
+    /// See [`super::assignment::ValueAssignment`].
     pub(super) destinations: Vec<String>,
     pub(super) other_shapes: Vec<Value>,
 }
@@ -69,6 +71,7 @@ impl Skeleton {
             Leaf {
                 written_as,
                 ordinal: 0,
+                is_item: false,
             },
             0,
             &mut leaves,
@@ -143,9 +146,10 @@ fn node(
     depth: usize,
     leaves: &mut Vec<Leaf>,
 ) -> SkeletonNode {
-    let inner = |ordinal| Leaf {
+    let inner = |ordinal, is_item| Leaf {
         written_as: LeafType::Unknown,
         ordinal,
+        is_item,
     };
     if let Some(usage) = usage.filter(|_| {
         depth < MAX_DEPTH && leaves.len() < MAX_LEAVES && leaf.written_as != LeafType::Text
@@ -155,7 +159,7 @@ fn node(
             let item = Some(item).filter(|item| {
                 item.is_used_whole() || item.items().is_some() || item.fields().next().is_some()
             });
-            let items = [0, 1].map(|ordinal| node(item, inner(ordinal), depth + 1, leaves));
+            let items = [0, 1].map(|ordinal| node(item, inner(ordinal, true), depth + 1, leaves));
             return match leaf.written_as == LeafType::Map
                 || leaf.written_as == LeafType::Unknown && takes_keys
             {
@@ -177,7 +181,7 @@ fn node(
             let field = |(name, usage): (&str, _)| {
                 (
                     name.to_owned(),
-                    node(Some(usage), inner(leaf.ordinal), depth + 1, leaves),
+                    node(Some(usage), inner(leaf.ordinal, false), depth + 1, leaves),
                 )
             };
             return SkeletonNode::Map(fields.into_iter().map(field).collect());
@@ -227,10 +231,13 @@ impl Leaf {
         match sample {
             // The template writes the dash itself.
             Value::Array(items)
-                if place.position == PrintPosition::Item && self.written_as != LeafType::List =>
+                if place.position == PrintPosition::Item && self.written_as != LeafType::List
+                    || self.is_item && !place.is_first =>
             {
                 items.get(self.ordinal).cloned()
             }
+            // It adds fields to the last item.
+            Value::Array(_) if self.written_as == LeafType::Map && !place.is_first => None,
             Value::Object(_) if place.field == Some("") => {
                 (self.written_as != LeafType::Map && self.written_as != LeafType::List).then(|| {
                     let mut object = sample.clone();

@@ -23,15 +23,20 @@ use std::sync::Arc;
 
 use seaworthy_base::budget::{Amount, Budget};
 use seaworthy_base::span::{OriginRole, RenderedText, Span};
-use seaworthy_helm::{Chart, FileSpan, Release};
+use seaworthy_helm::{Chart, FileSpan, Release, ValuesLayer};
 use seaworthy_yaml::Tree;
 
 use super::local_chart::{RELEASE_NAME, keep_archived, locate};
-use super::{ChartInfo, RENDER_FAILED, Renderer, Rendering, chart_findings, paths};
-use search::{Broken, Search};
+use super::{ChartInfo, RENDER_FAILED, Renderer, Rendering, ValuesFile, chart_findings, paths};
+use search::{BranchSearch, Broken};
 
 /// The steps that a chart gets in addition to those for its size. Each trial has a fixed cost.
 const MINIMUM_STEPS: usize = 2_000_000;
+
+/// How many sets of values are tried as the start of the search.
+const MAX_STARTS: usize = 4;
+/// Helm stops at the first failure, so nothing behind it could be reproduced.
+const NO_START: &str = "it does not render";
 
 /// The result of exploring one chart.
 #[derive(Debug, Default)]
@@ -51,7 +56,9 @@ pub struct Exploration {
 pub struct BrokenBranch {
     /// The values in few words: `` `cache.enabled=true` and `tolerations` set ``.
     pub values: String,
-    /// The arguments of `helm template` that follow the chart's directory, quoted for a shell.
+    /// The values files that the search started from.
+    pub files: Vec<String>,
+    /// The other arguments of `helm template`, quoted for a shell.
     pub arguments: String,
     defects: Vec<DefectId>,
 }
@@ -99,37 +106,67 @@ pub struct Defect {
 }
 
 impl Renderer<'_> {
-    /// Explores the chart that `defaults` was rendered from. `rules` must change whenever `inspect` gives other answers.
+    /// Explores a chart. `renderings` are all that it has without a release. If it does not render with its defaults, the search
+    /// starts from their values. `rules` must change whenever `inspect` gives other answers.
     pub fn explore(
         &self,
-        defaults: &Rendering,
+        renderings: &[&Rendering],
         rules: impl Hash,
         inspect: &Inspect<'_>,
     ) -> Arc<Exploration> {
-        let directory = defaults.directory.as_deref().unwrap_or_default();
-        let key = (directory, self.settings, rules);
+        let Some(first) = renderings.first() else {
+            return Arc::default();
+        };
+        let directory = first.directory.as_deref().unwrap_or_default();
+        let others = renderings
+            .iter()
+            .filter_map(|rendering| rendering.chart.as_ref());
+        let others = others
+            .map(|chart| &chart.values[..])
+            .filter(|values| !values.is_empty());
+        let starts: Vec<&[ValuesFile]> = [&[][..]]
+            .into_iter()
+            .chain(others)
+            .take(MAX_STARTS)
+            .collect();
+        let key = (directory, self.settings, &starts, rules);
         self.cache.explorations.get(key, self.files, |files| {
             let load = |files: &super::cache::Recorder<'_>| {
                 Chart::load_with_dependencies(files, directory)
             };
-            match &*self.cache.charts.get(directory, files, load) {
-                Ok(chart) => self.explore_chart(chart, directory, defaults, inspect),
-                Err(_) => Exploration::default(),
+            let mut exploration = Exploration::default();
+            if let Ok(chart) = &*self.cache.charts.get(directory, files, load) {
+                for start in &starts {
+                    let start: Vec<_> = start
+                        .iter()
+                        .map(|file| (file.path.clone(), file.read(files)))
+                        .collect();
+                    exploration = self.explore_chart(chart, directory, (first, &start), inspect);
+                    if exploration.stopped != Some(NO_START) {
+                        break;
+                    }
+                }
             }
+            exploration
         })
     }
 
+    /// `start` has the path and the text of each values file to start from.
     fn explore_chart(
         &self,
         chart: &Chart,
         directory: &str,
-        defaults: &Rendering,
+        (defaults, start): (&Rendering, &[(String, String)]),
         inspect: &Inspect<'_>,
     ) -> Exploration {
         let branches = chart.branches();
         let templates = paths::below(directory, "templates") + "/";
         let mut release = Release {
             name: RELEASE_NAME.to_owned(),
+            values: start
+                .iter()
+                .map(|(_, text)| ValuesLayer::unwritten(text))
+                .collect(),
             ..Release::default()
         };
         self.settings.describe_cluster(chart, &mut release);
@@ -154,7 +191,7 @@ impl Renderer<'_> {
         });
         let reported = reported.collect();
         let found = chart.with_trials(&release, &budget, |trials| {
-            Search::new(chart, trials, &budget, inspect, &branches, &templates).run(reported)
+            BranchSearch::new(chart, trials, &budget, inspect, &branches, &templates).run(reported)
         });
         let found = found.unwrap_or_default();
         let unreached = branches
@@ -165,7 +202,7 @@ impl Renderer<'_> {
             broken: found
                 .broken
                 .iter()
-                .map(|broken| Arc::new(render_broken(chart, directory, &release, broken)))
+                .map(|broken| Arc::new(render_broken(chart, directory, (&release, start), broken)))
                 .collect(),
             branches: branches.len(),
             unreached: unreached
@@ -252,13 +289,18 @@ fn is_template(path: &str) -> bool {
 }
 
 /// Renders the whole chart with values that break it.
-fn render_broken(chart: &Chart, directory: &str, release: &Release, broken: &Broken) -> Rendering {
+fn render_broken(
+    chart: &Chart,
+    directory: &str,
+    (release, start): (&Release, &[(String, String)]),
+    broken: &Broken,
+) -> Rendering {
     let values = broken
         .assignments
         .iter()
         .map(|assignment| assignment.unwritten_layer());
     let rendered = chart.render(&Release {
-        values: values.collect(),
+        values: release.values.iter().cloned().chain(values).collect(),
         ..release.clone()
     });
     let mut rendering = Rendering {
@@ -293,6 +335,7 @@ fn render_broken(chart: &Chart, directory: &str, release: &Release, broken: &Bro
     }
     let branch = BrokenBranch {
         values: assignment::describe(&broken.assignments),
+        files: start.iter().map(|(path, _)| path.clone()).collect(),
         arguments: assignment::arguments(&broken.assignments, version),
         defects: broken.defects.clone(),
     };

@@ -9,10 +9,10 @@ use seaworthy_base::budget::Budget;
 use seaworthy_helm::{BranchId, Chart, KeyStep, TemplateBranch, Trials, ValueKey, ValueRead};
 use serde_json::Value;
 
-use super::assignment::{Assignment, CurrentValues, is_empty};
+use super::assignment::{CurrentValues, ValueAssignment, is_empty};
 use super::fill::Skeleton;
 use super::variant::{RenderedTemplate, Variant};
-use super::{DefectId, Inspect, Inspection, TemplateText};
+use super::{DefectId, Inspect, Inspection, NO_START, TemplateText};
 
 /// Upper limit for the values that `required` and `fail` can ask for in one variant.
 const MAX_REQUIRED: usize = 16;
@@ -25,7 +25,7 @@ const MAX_BROKEN: usize = 50;
 
 /// Values that break a chart.
 pub(super) struct Broken {
-    pub(super) assignments: Vec<Arc<Assignment>>,
+    pub(super) assignments: Vec<Arc<ValueAssignment>>,
     pub(super) defects: Vec<DefectId>,
 }
 
@@ -37,7 +37,7 @@ pub(super) struct SearchResult {
     pub(super) stopped: Option<&'static str>,
 }
 
-pub(super) struct Search<'s, 't> {
+pub(super) struct BranchSearch<'s, 't> {
     pub(super) chart: &'s Chart,
     pub(super) trials: &'s mut Trials<'t>,
     budget: &'s Budget,
@@ -58,7 +58,7 @@ pub(super) struct Search<'s, 't> {
     reached: FxHashSet<BranchId>,
 }
 
-impl<'s, 't> Search<'s, 't> {
+impl<'s, 't> BranchSearch<'s, 't> {
     pub(super) fn new(
         chart: &'s Chart,
         trials: &'s mut Trials<'t>,
@@ -92,14 +92,13 @@ impl<'s, 't> Search<'s, 't> {
             .flat_map(|start| &start.templates)
             .flat_map(|template| &template.run.branches);
         self.reached.extend(entered);
-        // Helm stops at the first failure, so nothing behind it could be reproduced.
         let Some(start) = start
             .and_then(|start| self.with_required(start))
             .filter(|start| start.errors().next().is_none())
         else {
             return SearchResult {
                 reached: self.reached,
-                stopped: Some("it does not render with its defaults"),
+                stopped: Some(NO_START),
                 ..SearchResult::default()
             };
         };
@@ -210,13 +209,13 @@ impl<'s, 't> Search<'s, 't> {
     }
 
     /// The other values that a key can have.
-    pub(super) fn changes(&mut self, variant: &Variant, key: ValueKey) -> Vec<Assignment> {
+    pub(super) fn changes(&mut self, variant: &Variant, key: ValueKey) -> Vec<ValueAssignment> {
         let (path, values) = (self.trials.keys().path(key), self.values(variant));
         if path.is_empty() || values.has_changed(&path) {
             return Vec::new();
         }
         let (current, usage) = (values.at(&path), self.chart.usage_of(&path));
-        let chosen = |value: Value| Assignment::new(values, key, &path, value, false);
+        let chosen = |value: Value| ValueAssignment::new(values, key, &path, value, false);
         let choices = usage.into_iter().flat_map(|usage| usage.choices());
         let choices: Vec<_> = choices
             .filter(|choice| current.is_none_or(|own| own != choice))
@@ -248,8 +247,8 @@ impl<'s, 't> Search<'s, 't> {
         key: ValueKey,
         path: &[KeyStep],
         skeleton: &Skeleton,
-    ) -> Option<Assignment> {
-        let probe = Assignment::new(self.values(variant), key, path, skeleton.probe(), true)?;
+    ) -> Option<ValueAssignment> {
+        let probe = ValueAssignment::new(self.values(variant), key, path, skeleton.probe(), true)?;
         let printed = variant.and(self.trials, Arc::new(probe), false)?;
         let texts: Vec<_> = printed
             .templates
@@ -258,7 +257,8 @@ impl<'s, 't> Search<'s, 't> {
             .map(|template| &*template.run.printed)
             .collect();
         let filling = skeleton.fill(&texts);
-        let mut assignment = Assignment::new(self.values(variant), key, path, filling.value, true)?;
+        let mut assignment =
+            ValueAssignment::new(self.values(variant), key, path, filling.value, true)?;
         (assignment.destinations, assignment.other_shapes) =
             (filling.destinations, filling.other_shapes);
         Some(assignment)

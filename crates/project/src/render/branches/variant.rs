@@ -8,13 +8,13 @@ use seaworthy_base::span::Span;
 use seaworthy_helm::{ErrorKind, TemplateRun, Trials, ValueKey, ValueKeys};
 use seaworthy_yaml::Tree;
 
-use super::assignment::Assignment;
+use super::assignment::ValueAssignment;
 use super::release_names;
 
 /// The output of all templates for some assignments.
 #[derive(Clone, Default)]
 pub(super) struct Variant {
-    pub(super) assignments: Vec<Arc<Assignment>>,
+    pub(super) assignments: Vec<Arc<ValueAssignment>>,
     pub(super) templates: Vec<Arc<RenderedTemplate>>,
 }
 
@@ -39,7 +39,7 @@ impl Variant {
     pub(super) fn with(
         &self,
         trials: &mut Trials<'_>,
-        assignments: Vec<Arc<Assignment>>,
+        assignments: Vec<Arc<ValueAssignment>>,
         changed: &[ValueKey],
         checks: bool,
     ) -> Option<Self> {
@@ -90,7 +90,7 @@ impl Variant {
     pub(super) fn and(
         &self,
         trials: &mut Trials<'_>,
-        assignment: Arc<Assignment>,
+        assignment: Arc<ValueAssignment>,
         checks: bool,
     ) -> Option<Self> {
         let key = assignment.key;

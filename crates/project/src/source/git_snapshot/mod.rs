@@ -35,6 +35,8 @@ pub struct GitSnapshot {
     current: PathBuf,
     /// The commit to check instead of the work tree.
     later: Option<Arc<Self>>,
+    /// Whether a whole branch is compared with it, as in a pull request.
+    pub is_merge_base: bool,
     read_errors: Mutex<Vec<GitError>>,
 }
 
@@ -82,6 +84,7 @@ impl GitSnapshot {
             entries: HashMap::from([(root, SnapshotEntry::Directory(Vec::new()))]),
             current,
             later,
+            is_merge_base: !matches!(since, Since::Revision(_)),
             read_errors: Mutex::default(),
         };
         if let Some(commit) = commit {
