@@ -9,7 +9,7 @@ use seaworthy_base::files::ProjectFiles;
 use seaworthy_base::finding::{
     ChartCoverage, Concern, Confidence, Finding, Purpose, RuleClass, Severity, Violation,
 };
-use seaworthy_base::span::{Location, SourceId};
+use seaworthy_base::span::{Location, SourceId, Span};
 use seaworthy_base::value::path::join;
 use seaworthy_engine::{Engine, Rule};
 use seaworthy_helm::{Chart, shell_quoted};
@@ -290,10 +290,15 @@ fn is_maintained_chart(part: &SetRendering) -> bool {
         && part.purpose.is_production()
 }
 
-/// Whether a rule can report an error about an object that does not work.
+/// Whether a rule can report an object that is invalid or refers to nothing. Sizes and other choices are up to the user.
 fn can_report_breakage(rule: &Rule) -> bool {
-    rule.file.severity == Severity::Error
-        && matches!(rule.file.concern(), Concern::Function | Concern::Syntax)
+    let file = &rule.file;
+    let is_about_validity = file.class.is_some()
+        || file.server.is_some()
+        || ["helm", "hygiene", "references", "schema"].contains(&&*rule.group);
+    file.severity == Severity::Error
+        && matches!(file.concern(), Concern::Function | Concern::Syntax)
+        && is_about_validity
         && *rule.group != *super::history::RULE_GROUP
 }
 
@@ -396,16 +401,17 @@ fn defect(
         .iter()
         .map(|label| (label.location.source.0 as usize, label.location.span))
         .collect();
-    if matches!(rule.file.class, Some(RuleClass::Value | RuleClass::Name)) {
+    let node = found.node.and_then(|node| texts[index].tree.node(node));
+    if found.missing.is_some() {
+        // Whoever wrote the first key of the mapping has left the field out.
+        let start = node.map(|node| node.span().start as usize);
+        rests_on.extend(start.map(|start| (index, Span::new(start, start + 1))));
+    } else if matches!(rule.file.class, Some(RuleClass::Value | RuleClass::Name)) {
         // A value can be wrong only in combination with one next to it, such as `minAvailable` and `maxUnavailable`.
-        let node = found.node.and_then(|node| texts[index].tree.node(node));
         let parent = root
             .zip(pointer.rsplit_once('/'))
             .and_then(|(root, (parent, _))| root.at(parent));
-        let fields = node
-            .into_iter()
-            .chain(parent.filter(|_| found.missing.is_none()))
-            .flat_map(Node::entries);
+        let fields = node.into_iter().chain(parent).flat_map(Node::entries);
         let values = fields
             .filter(|field| field.kind() == Kind::Scalar)
             .chain(node);

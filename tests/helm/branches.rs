@@ -115,6 +115,12 @@ const SOUND: &[(&str, &str, &str)] = &[
     ),
     ("items that get a name", "extra: []", "{{- range $i, $c := .Values.extra }}\n    - tty: true\n      {{- toYaml $c | nindent 6 }}\n{{- end }}"),
     ("more fields of an item", "extra: {}", "{{- with .Values.extra }}\n      {{- toYaml . | nindent 6 }}\n{{- end }}"),
+    (
+        "a mapping that is passed on",
+        "context: {privileged: false, allowPrivilegeEscalation: false}",
+        "      securityContext: {{ toJson .Values.context }}\n{{- if or .Values.context.privileged .Values.context.seLinuxOptions }}\n      tty: true\n{{- end }}",
+    ),
+    ("a list with a known item", "apis: []", "{{- if or (has \"v1\" .Values.apis) .Values.apis }}\n      tty: true\n{{- end }}"),
     ("a text of YAML", "extra: ''", "{{- with .Values.extra }}\n      env:\n        {{- tpl . $ | nindent 8 }}\n{{- end }}"),
 ];
 

@@ -56,6 +56,10 @@ impl<'c> Analysis<'c> {
                 "deepCopy" | "mustDeepCopy" | "omit" | "unset" | "compact" | "rest" | "reverse",
                 [value, ..],
             ) => value.clone(),
+            // A key that is the list has items, not choices.
+            ("has", [_, list]) if list.iter().any(|term| matches!(term, Term::Key(_))) => {
+                self.use_whole(&args.concat())
+            }
             ("eq" | "ne" | "has" | "contains", _) => {
                 self.note_choices(name, &args.concat());
                 self.use_whole(&args.concat())

@@ -73,6 +73,15 @@ impl ValueAssignment {
         })
     }
 
+    /// Makes the value take the blame for a defect at the place where it is printed, as an invented one does.
+    pub(super) fn taking_blame(self) -> Self {
+        let text = nested(&self.replaced.0, &self.replaced.1);
+        Self {
+            layer: ValuesLayer::file(INVENTED, &text),
+            ..self
+        }
+    }
+
     /// The same key with another invented value.
     pub(super) fn with_value(&self, current: CurrentValues<'_>, value: Value) -> Option<Self> {
         Self::new(current, self.key, &self.path, value, true)

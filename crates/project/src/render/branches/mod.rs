@@ -33,6 +33,8 @@ use search::{BranchSearch, Broken};
 /// The steps that a chart gets in addition to those for its size. Each trial has a fixed cost.
 const MINIMUM_STEPS: usize = 2_000_000;
 
+/// Upper limit for the steps of one chart, so that a hook ends within seconds.
+const MAX_STEPS: usize = 250_000_000;
 /// How many sets of values are tried as the start of the search.
 const MAX_STARTS: usize = 4;
 /// Helm stops at the first failure, so nothing behind it could be reproduced.
@@ -180,7 +182,8 @@ impl Renderer<'_> {
             .filter_map(|path| chart.text_of(path))
             .map(str::len)
             .sum();
-        let budget = Budget::with_steps(MINIMUM_STEPS + Amount::for_input(bytes).steps);
+        let budget =
+            Budget::with_steps(MINIMUM_STEPS + Amount::for_input(bytes).steps.min(MAX_STEPS));
         let reported = defaults.warnings.iter().map(|problem| {
             let at = problem.location;
             (

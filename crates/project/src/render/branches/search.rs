@@ -6,7 +6,9 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
 use seaworthy_base::budget::Budget;
-use seaworthy_helm::{BranchId, Chart, KeyStep, TemplateBranch, Trials, ValueKey, ValueRead};
+use seaworthy_helm::{
+    BranchId, Chart, KeyStep, KeyUsage, TemplateBranch, Trials, ValueKey, ValueRead,
+};
 use serde_json::Value;
 
 use super::assignment::{CurrentValues, ValueAssignment, is_empty};
@@ -215,8 +217,26 @@ impl<'s, 't> BranchSearch<'s, 't> {
             return Vec::new();
         }
         let (current, usage) = (values.at(&path), self.chart.usage_of(&path));
-        let chosen = |value: Value| ValueAssignment::new(values, key, &path, value, false);
-        let choices = usage.into_iter().flat_map(|usage| usage.choices());
+        // A chart does not vouch for a mapping that it only passes on, and the type of an absent key is a guess.
+        let is_passed_on = (1..path.len()).any(|depth| {
+            self.chart
+                .usage_of(&path[..depth])
+                .is_some_and(KeyUsage::is_used_whole)
+        });
+        let chosen = |value: Value| {
+            let chosen = ValueAssignment::new(values, key, &path, value, false)?;
+            Some(match is_passed_on || current.is_none() {
+                true => chosen.taking_blame(),
+                false => chosen,
+            })
+        };
+        // A template that compares the items of a list looks for one of them.
+        let is_data =
+            path.iter().any(|step| matches!(step, KeyStep::Item(_))) && !values.is_invented(&path);
+        let choices = usage
+            .filter(|_| !is_data)
+            .into_iter()
+            .flat_map(|usage| usage.choices());
         let choices: Vec<_> = choices
             .filter(|choice| current.is_none_or(|own| own != choice))
             .collect();
