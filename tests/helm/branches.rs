@@ -121,6 +121,9 @@ const SOUND: &[(&str, &str, &str)] = &[
         "      securityContext: {{ toJson .Values.context }}\n{{- if or .Values.context.privileged .Values.context.seLinuxOptions }}\n      tty: true\n{{- end }}",
     ),
     ("a list with a known item", "apis: []", "{{- if or (has \"v1\" .Values.apis) .Values.apis }}\n      tty: true\n{{- end }}"),
+    ("more fields of an item, without a default", "extra:", "{{- with .Values.extra }}\n      {{- toYaml . | nindent 6 }}\n{{- end }}"),
+    ("a text that is still null", "{enabled: false, text: null}", "{{- if .Values.enabled }}\n      workingDir: |\n{{ .Values.text | indent 8 }}\n{{- end }}"),
+    ("a text with a grammar", "port: ''", "{{- with .Values.port }}\n      workingDir: /{{ (urlParse (printf \"http://a:%s\" .)).hostname }}\n{{- end }}"),
     ("a text of YAML", "extra: ''", "{{- with .Values.extra }}\n      env:\n        {{- tpl . $ | nindent 8 }}\n{{- end }}"),
 ];
 

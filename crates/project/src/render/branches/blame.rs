@@ -265,15 +265,16 @@ impl BranchSearch<'_, '_> {
     }
 
     fn has(&mut self, variant: &Variant, suspect: &Suspect) -> bool {
-        match suspect.stage {
-            SuspectStage::Execution | SuspectStage::Syntax => variant
-                .errors()
-                .any(|(_, error)| failure_id(error).as_ref() == Some(&suspect.id)),
-            SuspectStage::Object | SuspectStage::Reference => self
+        let is_failure = matches!(
+            suspect.stage,
+            SuspectStage::Execution | SuspectStage::Syntax
+        );
+        // The rules need not run to see that a failure is gone.
+        (!is_failure || variant.errors().next().is_some())
+            && self
                 .suspects(variant, false)
                 .iter()
-                .any(|other| other.id == suspect.id && !other.is_invented),
-        }
+                .any(|other| other.id == suspect.id && !other.is_invented)
     }
 }
 

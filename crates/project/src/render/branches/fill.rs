@@ -103,10 +103,14 @@ impl Skeleton {
                 .iter()
                 .filter_map(|text| Some(Destination::at(text, text.find(&marker)?)));
             let found: Vec<_> = found.take(8).collect();
-            if let Some((sample, field)) = found
+            if let Some((sample, field, is_first)) = found
                 .iter()
-                .find_map(|place| Some((leaf.sample(place)?, place.field?)))
+                .find_map(|place| Some((leaf.sample(place)?, place.field?, place.is_first)))
             {
+                // After an item, it can also be meant to add fields to that item.
+                if sample.is_array() && !is_first && leaf.written_as != LeafType::List {
+                    guesses.push((index, vec![sample.clone(), any_mapping()]));
+                }
                 destinations
                     .extend((sample.is_array() || sample.is_object()).then(|| field.to_owned()));
                 return sample;
@@ -257,7 +261,7 @@ impl Leaf {
 
     /// The values that it can have if its field is not known, the most likely one first.
     fn shapes(self, is_block: bool) -> Vec<Value> {
-        let map = json!({"first": "example", "second": "example"});
+        let map = any_mapping();
         let lists = [
             json!(ENTRIES),
             json!([{"name": "first"}, {"name": "second"}]),
@@ -272,13 +276,17 @@ impl Leaf {
             LeafType::Map => [map].into_iter().chain(lists).collect(),
             LeafType::Text if is_block => texts.into(),
             LeafType::Unknown if is_block => [map].into_iter().chain(lists).chain(texts).collect(),
-            LeafType::Text | LeafType::Unknown => vec![self.word()],
+            LeafType::Text | LeafType::Unknown => vec![self.word(), json!("8080")],
         }
     }
 
     fn word(self) -> Value {
         json!(["example", "example2"][self.ordinal])
     }
+}
+
+fn any_mapping() -> Value {
+    json!({"first": "example", "second": "example"})
 }
 
 /// A text that is a valid name, and that no chart contains.

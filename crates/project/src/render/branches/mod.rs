@@ -306,6 +306,7 @@ fn render_broken(
         values: release.values.iter().cloned().chain(values).collect(),
         ..release.clone()
     });
+    let update = rendered.output.gaps.first().map(|_| "--dependency-update ");
     let mut rendering = Rendering {
         output: rendered.output,
         directory: Some(directory.to_owned()),
@@ -339,7 +340,8 @@ fn render_broken(
     let branch = BrokenBranch {
         values: assignment::describe(&broken.assignments),
         files: start.iter().map(|(path, _)| path.clone()).collect(),
-        arguments: assignment::arguments(&broken.assignments, version),
+        arguments: update.unwrap_or_default().to_owned()
+            + &assignment::arguments(&broken.assignments, version),
         defects: broken.defects.clone(),
     };
     let info = rendering.chart.insert(ChartInfo {
