@@ -102,6 +102,10 @@ const OWN: &[(&str, &str)] = &[
     ("argo-cd-wave-blocked", "no other linter has it"),
     ("listen-address-loopback", "it comes from a field report"),
     ("chart-lint-failed", "it replaces `helm lint`"),
+    (
+        "namespace-not-found",
+        "others do not follow Flux and Argo CD",
+    ),
     ("build-failed", "others do not build"),
     (
         "flux-variable-undefined",

@@ -79,6 +79,7 @@ fn absent<'t>(
         .graph()
         .of_kind((wanted.group, wanted.kind), wanted.namespace);
     if found.read(|it| it.confidence) == Confidence::Likely
+        && !found.is_case("near-miss")
         && others.all(|(other, _)| other == index)
     {
         // The dependent object itself is not evidence that the set is complete.

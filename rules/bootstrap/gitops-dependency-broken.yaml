@@ -15,9 +15,8 @@ docs: |
   - `one-step` (info): a custom resource is applied together with the release that installs its CRD. Flux and Argo CD
     validate all objects first, so neither is applied unless a bootstrap script has installed the CRD.
 
-  A missing dependency is reported if its name is one letter from an existing name or the cluster is declared complete.
-  It is likely if the file set has other objects of that kind and namespace. Otherwise it appears only with
-  `--show possible`.
+  A missing dependency is an error if Flux manages the cluster from this repository, or the cluster is declared complete.
+  Otherwise it needs evidence, such as a similar name or the same name in another namespace.
 links:
   - https://fluxcd.io/flux/components/kustomize/kustomizations/#dependencies
   - https://fluxcd.io/flux/components/helm/helmreleases/#depends-on

@@ -11,6 +11,9 @@ docs: |
 
   The case `ignored` is an object that Flux skips because of its `reconcile` or `ssa` annotation.
 
+  The case `unlisted` is a new manifest or directory that the kustomization beside or above it does not list. An entry
+  that is commented out counts as a decision.
+
   Two cases are about a chart that changed while its `version` did not:
 
   - `chart-version`: Flux installs the chart from Git. It packages the chart again only for a new version, unless
@@ -27,6 +30,7 @@ cases:
   suspended: {}
   manual-sync: { severity: info, help: run `argocd app sync` after the merge }
   ignored: { help: "remove the annotation, or apply the change by hand" }
+  unlisted: { help: list the file in the kustomization }
   chart-version: { help: "raise `version`, or set `reconcileStrategy: Revision` in the release" }
   chart-testing: { help: raise `version` }
 

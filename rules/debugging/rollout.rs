@@ -6,6 +6,8 @@ use seaworthy_model::graph::ObjectRef;
 use seaworthy_model::{ObjectSet, Workload};
 use seaworthy_yaml::Node;
 
+use crate::references::missing::has_hash;
+
 /// Whether a configuration change updates the pod template or triggers a reloader.
 pub(super) fn is_rolled_out(workload: Workload<'_, '_>) -> bool {
     let words = [
@@ -56,12 +58,4 @@ pub(super) fn is_fixed(
     let mut named = graph.named(("", kind), namespace, name);
     let is_immutable = named.any(|(_, object)| object.root.is_true("immutable"));
     is_immutable || has_hash(name) || graph.is_made(wanted) || graph.is_patched()
-}
-
-/// Whether the name has a kustomize hash suffix: ten letters and digits without vowels
-/// (`sigs.k8s.io/kustomize/api/hasher`).
-fn has_hash(name: &str) -> bool {
-    let letters = "bcdfghkmt2456789";
-    let hash = name.rsplit_once('-').map(|(_, hash)| hash);
-    hash.is_some_and(|hash| hash.len() == 10 && hash.chars().all(|c| letters.contains(c)))
 }

@@ -2,7 +2,7 @@
 
 use seaworthy_base::finding::{ObjectName, Severity};
 use seaworthy_base::value::placeholder;
-use seaworthy_engine::{SetContext, ViolationBuilder};
+use seaworthy_engine::{Anchor, SetContext, ViolationBuilder};
 use seaworthy_model::graph::{MissingReason, ObjectRef};
 use seaworthy_yaml::Node;
 
@@ -10,7 +10,7 @@ use seaworthy_yaml::Node;
 pub(crate) fn missing<'c, 't>(
     context: &'c SetContext<'_, 't>,
     index: usize,
-    node: Node<'t>,
+    node: impl Into<Anchor<'t, 't>>,
     wanted: ObjectRef,
 ) -> Option<ViolationBuilder<'c>> {
     let ObjectRef { kind, name, .. } = wanted;
@@ -18,23 +18,50 @@ pub(crate) fn missing<'c, 't>(
     if name.is_empty() || name.contains("$(") || placeholder::is_placeholder(name) {
         return None;
     }
+    let node = node.into();
+    if let Some(other) = context.graph().renamed(index, wanted) {
+        return Some(renamed(context, (index, node), wanted, other));
+    }
     let absence = context.graph().absence(wanted)?;
     let violation = |message| context.report((index, node), message);
     let violation = match absence {
         MissingReason::Misspelled(near) => {
             let other = &context.objects[near].name;
-            let proof = context
-                .graph()
-                .proof_of_absence(wanted.namespace, Some(near));
+            let is_certain = context.graph().is_certain_typo(wanted);
             let message = format!("{kind} `{name}` does not exist; did you mean `{other}`?");
             violation(message)
                 .case("near-miss")
-                .severity((proof == MissingReason::Unknown).then_some(Severity::Warning))
+                .severity((!is_certain).then_some(Severity::Warning))
                 .label(
                     context.name_of(near),
                     format!("{kind} `{other}` defined here"),
                 )
                 .help(format!("change the name to `{other}`"))
+        }
+        MissingReason::Elsewhere(other) => {
+            let here = wanted.namespace.unwrap_or_default();
+            let there = context.objects[other].namespace.as_deref();
+            let there = there.unwrap_or_default();
+            let message = format!("{kind} `{name}` is in namespace `{there}`, not in `{here}`");
+            // Only references to custom resources keep their severity: a pod can run without some Secrets.
+            violation(message)
+                .case(if wanted.group.is_empty() {
+                    "object"
+                } else {
+                    "near-miss"
+                })
+                .likely()
+                .severity(Severity::Warning)
+                .label(
+                    context.name_of(other),
+                    format!("defined in namespace `{there}`"),
+                )
+                .help(format!(
+                    "refer to namespace `{there}`, or define the {kind} in `{here}`"
+                ))
+        }
+        MissingReason::Managed => {
+            violation(format!("nothing deploys {kind} `{name}` to this cluster")).case("object")
         }
         MissingReason::Complete => {
             let cluster = &context.cluster.name;
@@ -49,7 +76,10 @@ pub(crate) fn missing<'c, 't>(
         .severity(Severity::Warning)
         .label(
             context.name_of(other),
-            format!("another {kind} in this namespace"),
+            match kind {
+                "Namespace" => "another Namespace defined here".to_owned(),
+                _ => format!("another {kind} in this namespace"),
+            },
         ),
         MissingReason::Unknown => violation(format!(
             "{kind} `{name}` is not defined in any checked file"
@@ -59,6 +89,50 @@ pub(crate) fn missing<'c, 't>(
         .severity(Severity::Warning),
     };
     Some(violation.absent(name_of(wanted)))
+}
+
+/// Reports a reference that did not follow its target, the object at `other`, through a build.
+fn renamed<'c, 't>(
+    context: &'c SetContext<'_, 't>,
+    place: (usize, Anchor<'t, 't>),
+    wanted: ObjectRef,
+    other: usize,
+) -> ViolationBuilder<'c> {
+    let (ObjectRef { kind, name, .. }, target) = (wanted, &context.objects[other]);
+    let is_hashed = has_hash(&target.name);
+    // The hash stays out of the message, which would otherwise change with the data.
+    let built = match target.name.rsplit_once('-') {
+        Some((stem, _)) if is_hashed => format!("{stem}-<hash>"),
+        _ => target.name.to_string(),
+    };
+    let from = &context.objects[place.0];
+    let help = if !is_hashed {
+        format!("change the name to `{built}`, or add the field to a `nameReference`")
+    } else if from.source != target.source {
+        "set `disableNameSuffixHash: true` in the generator's `options`".to_owned()
+    } else if from.namespace != target.namespace {
+        "give the generator the namespace of the object that uses it".to_owned()
+    } else {
+        "add the field to a `nameReference`, or set `disableNameSuffixHash: true`".to_owned()
+    };
+    let message = format!("the build renames {kind} `{name}` to `{built}`, but not this reference");
+    context
+        .report(place, message)
+        .case("near-miss")
+        .likely()
+        .severity(Severity::Warning)
+        .label(context.name_of(other), format!("becomes `{built}`"))
+        .help(help)
+        // Other sets know a generator only by its written name.
+        .absent((!is_hashed).then(|| name_of(wanted)))
+}
+
+/// Whether the name has a kustomize hash suffix: ten letters and digits without vowels
+/// (`sigs.k8s.io/kustomize/api/hasher`).
+pub(crate) fn has_hash(name: &str) -> bool {
+    let letters = "bcdfghkmt2456789";
+    let hash = name.rsplit_once('-').map(|(_, hash)| hash);
+    hash.is_some_and(|hash| hash.len() == 10 && hash.chars().all(|c| letters.contains(c)))
 }
 
 /// Reports a reference to a name that only this chart can produce, if the chart does not produce it. Returns whether it did.

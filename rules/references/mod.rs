@@ -15,6 +15,8 @@ pub(super) mod gateway_ref_not_found;
 pub(super) mod hpa_target_not_found;
 #[path = "ingress-backend-not-found.rs"]
 pub(super) mod ingress_backend_not_found;
+#[path = "namespace-not-found.rs"]
+pub(super) mod namespace_not_found;
 #[path = "network-policy-peer-unmatched.rs"]
 pub(super) mod network_policy_peer_unmatched;
 #[path = "network-policy-unmatched.rs"]

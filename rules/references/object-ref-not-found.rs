@@ -1,10 +1,15 @@
 //! References to missing objects that no other rule covers.
 
+#[path = "object-ref-not-found/addresses.rs"]
+mod addresses;
+#[path = "object-ref-not-found/generated.rs"]
+mod generated;
+
 use std::borrow::Cow;
 
 use seaworthy_base::finding::Severity;
 use seaworthy_engine::ObjectContext;
-use seaworthy_model::graph::{ObjectRef, custom_references, is_usual_class};
+use seaworthy_model::graph::{ObjectRef, custom_references, is_gitops_kind, is_usual_class};
 use seaworthy_model::{Object, select_all};
 use seaworthy_yaml::Node;
 
@@ -40,6 +45,8 @@ pub(crate) fn check(context: &ObjectContext) {
     for named in named(context.object, pod).into_iter().take(MAX_TARGETS) {
         evaluate(context, &named);
     }
+    addresses::check(context);
+    generated::check(context);
 }
 
 fn evaluate<'t>(context: &ObjectContext<'_, 't>, named: &ReferenceTarget<'t>) -> Option<()> {
@@ -99,7 +106,10 @@ fn evaluate<'t>(context: &ObjectContext<'_, 't>, named: &ReferenceTarget<'t>) ->
     } else {
         found.case(named.case);
         // Many operators create a missing Secret themselves, or look for it in their own namespace.
-        if named.case == CUSTOM_RESOURCE && !context.cluster.complete {
+        if named.case == CUSTOM_RESOURCE
+            && !context.cluster.complete
+            && !is_gitops_kind(wanted.group, wanted.kind)
+        {
             found.possible().severity(Severity::Info);
         }
     }
@@ -179,6 +189,8 @@ enum ReferenceForm {
     Qualified,
     /// A mapping with `name`, and optionally `kind` and `namespace`.
     Typed,
+    /// A mapping with `kind`, `name` and optionally `namespace`. Other kinds than that of the row are skipped.
+    OfKind,
 }
 
 impl ReferenceRow {
@@ -189,7 +201,8 @@ impl ReferenceRow {
             ReferenceForm::ClusterName => (field, None),
             ReferenceForm::LocalName => (field, own),
             ReferenceForm::Qualified => (field.get("name")?, Some(field.text_at("namespace")?)),
-            ReferenceForm::Typed => {
+            ReferenceForm::OfKind if !field.has_text("kind", &kind) => return None,
+            ReferenceForm::Typed | ReferenceForm::OfKind => {
                 kind = field.text_at("kind").unwrap_or(kind);
                 let namespace = field.text_at("namespace").or(own);
                 (

@@ -14,14 +14,15 @@ docs: |
   - Priority, runtime, ingress, storage and snapshot classes.
   - Certificate issuers, ExternalSecret stores and KEDA trigger authentication.
   - Volumes, claims and the ServiceAccounts of tokens.
-  - Flux sources and Argo CD projects.
+  - Flux sources, the releases in `healthChecks`, and Argo CD projects.
+  - Services in addresses such as `orders.shop.svc`, and generated ConfigMaps and Secrets in the values of a release.
   - Secrets, ConfigMaps, Services and other objects in the custom resources of known operators.
 
   Case `kind` reports a mix-up between a namespaced kind and its cluster-scoped variant.
 
-  The object might be defined outside the checked files. The finding is certain if `seaworthy.yaml` declares the cluster
-  complete or the name is one letter from an existing name. It is likely if the files define others of that kind in the
-  namespace. Otherwise it appears only with `--show possible`.
+  The object might be defined outside the checked files, so a finding needs evidence. Examples are a similar name, the
+  same name in another namespace, or a cluster that Flux or Argo CD manages from this repository. Without evidence, it
+  appears only with `--show possible`.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/
   - https://cert-manager.io/docs/reference/api-docs/#meta.cert-manager.io/v1.ObjectReference
@@ -46,6 +47,8 @@ cases:
   secret-store: {}
   source: {}
   project: {}
+  health-check: {}
+  address: {}
 examples:
   bad:
     - |
@@ -103,6 +106,44 @@ examples:
       spec:
         secretRef: { name: deploy-key }
         #                  ^^^^^^^^^^ info: possible: Secret `deploy-key` is not defined in any checked file
+    - path: kustomization.yaml
+      text: |
+        namespace: wiki
+        resources: [release.yaml]
+        configMapGenerator:
+          - {name: pages, literals: [TITLE=Wiki]}
+          #        ----- becomes `pages-<hash>`
+          - {name: theme, literals: [COLOR=blue], options: {disableNameSuffixHash: true}}
+      files:
+        release.yaml: |
+          apiVersion: helm.toolkit.fluxcd.io/v2
+          kind: HelmRelease
+          metadata: {name: docs}
+          spec:
+            chart: {spec: {chart: docs}}
+            values:
+              title: pages
+              existingConfigMap: theme
+              persistence:
+                content: {type: configMap, name: pages}
+                #                                ^^^^^ the build renames ConfigMap `pages` to `pages-<hash>`, but not this reference
+    - |
+      apiVersion: v1
+      kind: Service
+      metadata: {name: orders, namespace: shop}
+      #                ------ Service `orders` defined here
+      #                ------ defined in namespace `shop`
+      ---
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: peers, namespace: web}
+      data:
+        RIGHT: http://orders.shop.svc.cluster.local
+        UNKNOWN: http://mail.office.svc
+        TYPO: http://ordres.shop.svc:8080/v1
+        #            ^^^^^^^^^^^^^^^ Service `ordres` does not exist; did you mean `orders`?
+        MOVED: orders.web.svc.cluster.local
+        #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Service `orders` is in namespace `shop`, not in `web`
   good:
     - |
       # Built-in objects and defined objects.

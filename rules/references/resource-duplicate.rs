@@ -5,6 +5,7 @@ use seaworthy_base::finding::Severity;
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::SetContext;
 use seaworthy_model::Object;
+use seaworthy_model::change::Deployer;
 
 pub(crate) fn check(context: &SetContext) {
     let mut first = FxHashMap::default();
@@ -27,10 +28,53 @@ pub(crate) fn check(context: &SetContext) {
         // Several kustomizations or releases often share an object on purpose, such as their Namespace.
         let is_shared = (context.is_unbuilt || !context.rendered.is_empty())
             && context.objects[*earlier].source != context.objects[index].source;
-        if !is_shared {
+        if is_shared {
+            two_owners(context, [*earlier, index]);
+        } else {
             violation(context, *earlier, index);
         }
     }
+}
+
+/// Reports two Flux Kustomizations of one cluster that overwrite an object with different contents.
+fn two_owners(context: &SetContext, indexes: [usize; 2]) -> Option<()> {
+    let [one, other] = indexes.map(|index| &context.objects[index]);
+    let owner = |object: &Object| {
+        let index = *context.appliers.get(&object.source)?;
+        Deployer::of(index, &context.objects[index])
+            .filter(|owner| owner.object.kind == "Kustomization" && !owner.shares(object))
+    };
+    let (first, second) = (owner(one)?, owner(other)?);
+    // The files of a directory can start one cluster each.
+    let [start, other_start] = indexes.map(|index| {
+        let start = context.graph().first_deployer(index);
+        start.map(|start| context.objects[start].source)
+    });
+    // Flux adds its own labels to each copy.
+    let differs = |one: &Object, other: &Object| {
+        one.root.entries().any(|value| {
+            let key = value.key_text().unwrap_or_default();
+            !matches!(&*key, "apiVersion" | "metadata" | "sops")
+                && other
+                    .root
+                    .get(&key)
+                    .is_none_or(|own| !own.is_equivalent(value))
+        })
+    };
+    if first.index == second.index
+        || start != other_start
+        || one.namespace.is_none() && !one.is_cluster_scoped()
+        || !differs(one, other) && !differs(other, one)
+    {
+        return None;
+    }
+    let (first, second) = (&first.object.name, &second.object.name);
+    let message = format!("Kustomizations `{first}` and `{second}` overwrite each other's {other}");
+    context
+        .report(context.name_of(indexes[1]), message)
+        .case("two-owners")
+        .label(context.name_of(indexes[0]), format!("applied by `{first}`"));
+    Some(())
 }
 
 /// Whether it has a name of its own, and is applied with all the others.

@@ -9,12 +9,16 @@ docs: |
 
   Identical copies are a warning. If an object repeats across the files of a directory, these files are treated as
   alternatives and checked separately. Helm and Argo CD hooks are skipped, because each is deleted before the next runs.
+
+  The case `two-owners` is an object that two Flux Kustomizations of one cluster apply with different contents. Copies
+  that differ only in their metadata, such as a shared Namespace, are not reported.
 links:
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/names/
 help: remove or rename one of the two objects
 cases:
   different: {}
   same: {severity: warning}
+  two-owners: {severity: warning}
 examples:
   bad:
     - |
@@ -67,6 +71,28 @@ examples:
       data:
         COLOR: "blue" # our own
         FLAG: 'on'
+    - path: cluster/apps.yaml
+      text: |
+        apiVersion: kustomize.toolkit.fluxcd.io/v1
+        kind: Kustomization
+        metadata: {name: mail, namespace: flux-system}
+        spec: {interval: 1h, path: ./mail, prune: true, sourceRef: {kind: GitRepository, name: flux-system}}
+        ---
+        apiVersion: kustomize.toolkit.fluxcd.io/v1
+        kind: Kustomization
+        metadata: {name: news, namespace: flux-system}
+        spec: {interval: 1h, path: ./news, prune: true, sourceRef: {kind: GitRepository, name: flux-system}}
+      files:
+        mail/all.yaml: |
+          {apiVersion: v1, kind: Namespace, metadata: {name: office, labels: {app: mail}}}
+          ---
+          {apiVersion: v1, kind: ConfigMap, metadata: {name: mail, namespace: office}, data: {PORT: "25"}}
+          #                                                  ---- applied by `mail`
+        news/all.yaml: |
+          {apiVersion: v1, kind: Namespace, metadata: {name: office, labels: {app: news}}}
+          ---
+          {apiVersion: v1, kind: ConfigMap, metadata: {name: mail, namespace: office}, data: {PORT: "119"}}
+          #                                                  ^^^^ warning: Kustomizations `mail` and `news` overwrite each other's ConfigMap `mail`
   good:
     - |
       # Config Sync applies each to the target in its annotation.

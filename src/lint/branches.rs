@@ -369,7 +369,7 @@ impl Inspector<'_> {
                 .defects
                 .extend(found.map(|(rule, found)| defect(&self.rules[rule], &set, texts, &found)));
             if !is_all {
-                set.graph().existing(|object| {
+                set.graph().existing(|object, _| {
                     inspection
                         .created
                         .push((object.kind.to_owned(), object.name.to_owned()))

@@ -80,6 +80,7 @@ impl ResultCache {
             set.is_undeployed,
             set.is_in_failed_build,
             &set.cluster.git_hosts,
+            &set.unlisted,
             today,
         );
         let key = (

@@ -105,12 +105,18 @@ impl BaseResult {
                 .map_or_else(has_failed, |was_built| !was_built)
     }
 
+    /// Whether a file with this text was already unlisted, so that the change only moves it.
+    pub(super) fn had_unlisted(&self, text: &str) -> bool {
+        self.objects.has_unlisted(text)
+    }
+
     /// Returns, for each finding, the evidence that the change did not cause it. What the change broke becomes certain.
     pub(super) fn compare(
         &self,
         linter: &Linter<'_>,
         report: &mut Report,
         rendered: &RenderedProject<'_>,
+        today: &ObjectIndex,
     ) -> Vec<Option<Arc<Evidence>>> {
         self.name_not_compared(linter, report, rendered);
         let findings = &mut report.findings;
@@ -139,12 +145,30 @@ impl BaseResult {
                 file.ancestors().any(|path| linked.contains(path))
             }
         };
+        let missed_before: HashSet<_> = self
+            .findings
+            .iter()
+            .flat_map(|old| &old.facts.absent)
+            .collect();
         let mut existing = Vec::with_capacity(findings.len());
         for (finding, index) in findings.iter_mut().zip(counterparts) {
             let old = index.map(|index| &self.findings[index]);
             let cause = self.cause(linter, finding, old, &traces);
             if matches!(cause, Cause::Broken) && !traces.breaks_build {
                 confirm(linter, finding);
+            }
+            if let Some(object) = &finding.facts.absent
+                && matches!(cause, Cause::New)
+                && finding.confidence == Confidence::Possible
+                && !finding.facts.was_unbuilt
+                && !missed_before.contains(object)
+                && today.is_exception(finding)
+            {
+                finding.confidence = Confidence::Likely;
+                finding.message += &format!(
+                    "; this change adds the reference, but not the {}",
+                    object.kind
+                );
             }
             existing.push(match cause {
                 Cause::Existing(_) if is_newly_linked(finding) => None,

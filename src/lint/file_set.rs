@@ -13,6 +13,7 @@ use seaworthy_project::source::{Directory, Discovery, SourceKind};
 
 use super::Linter;
 use super::rendered::{RenderedProject, SetRendering};
+use super::unlisted::{self, UnlistedFile};
 use crate::config::DeclaredCluster;
 
 /// A set before its texts are read.
@@ -33,6 +34,8 @@ pub(super) struct FileSet {
     pub(super) is_undeployed: bool,
     /// Whether it is below a directory that Flux or Argo CD fails to build. It then lacks the other objects of that build.
     pub(super) is_in_failed_build: bool,
+    /// The files that nothing lists, by their inputs.
+    pub(super) unlisted: Vec<(SourceId, UnlistedFile)>,
     /// The purpose that the role of its cluster gives to its files.
     pub(super) purpose: Option<FilePurpose>,
 }
@@ -166,6 +169,7 @@ impl FileSet {
         let failed: FxHashSet<_> = failed
             .map(|directory| rendered.project.shown(directory))
             .collect();
+        let unlisted = has_kustomizations.then(|| unlisted::find(rendered));
         for set in sets {
             set.cluster.git_hosts = rendered.git_hosts.clone();
             set.is_undeployed = is_gitops
@@ -188,6 +192,10 @@ impl FileSet {
                 .extend(values_files.filter_map(|(_, path)| Some(rendered.file(path)?.id)));
             set.sources.sort_unstable();
             set.sources.dedup();
+            let inputs = (0..).map(SourceId).zip(&set.sources);
+            set.unlisted = inputs
+                .filter_map(|(input, id)| Some((input, unlisted.as_ref()?.get(id)?.clone())))
+                .collect();
         }
     }
 
@@ -239,6 +247,7 @@ impl FileSet {
             may_be_patched: false,
             is_undeployed: false,
             is_in_failed_build: false,
+            unlisted: Vec::new(),
             purpose: None,
         }
     }

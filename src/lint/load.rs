@@ -208,6 +208,9 @@ pub(super) fn describe_renderings<'t>(set: &mut ObjectSet<'t>, map: &SourceMap<'
         });
         object.template = file.filter(|file| file.contains("templates/") || file.contains("crds/"));
     }
+    for object in &mut set.objects {
+        object.written_name = written_name(object, map);
+    }
     let mut by_name = FxHashMap::default();
     for (index, object) in set.objects.iter().enumerate() {
         for namespace in ["", object.namespace.as_deref().unwrap_or_default()] {
@@ -244,6 +247,17 @@ pub(super) fn describe_renderings<'t>(set: &mut ObjectSet<'t>, map: &SourceMap<'
         set.appliers
             .extend(bringer.map(|&index| (text.source, index)));
     }
+}
+
+/// The name of an object in its file, if kustomize has extended it.
+fn written_name<'t>(object: &Object<'t>, map: &SourceMap<'t>) -> Option<&'t str> {
+    let text = map.text(object.source)?;
+    let name = object.root.at("/metadata/name");
+    let name = name.filter(|_| object.template.is_none())?;
+    let origin = text.rendering.output.first_written(name.span())?;
+    let written = text.text_at(text.locate(origin)).trim_matches(['"', '\'']);
+    (!written.is_empty() && written != object.name && object.name.contains(written))
+        .then_some(written)
 }
 
 /// The texts of the set that Applications take the values of charts from.

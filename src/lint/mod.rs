@@ -36,6 +36,7 @@ mod set;
 mod snapshot;
 mod source_map;
 mod unbuilt;
+mod unlisted;
 mod unused_ignores;
 mod upgrades;
 mod visibility;

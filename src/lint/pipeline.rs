@@ -46,12 +46,12 @@ impl Linter<'_> {
         let sets = FileSet::all(self, discovery, &project.rendered);
         let requested = RequestedPaths::of(discovery, &project.rendered);
         let (located, seen) = self.check(&project, &sets, &requested, progress, observer);
-        let (mut report, _) = located.merge(self);
+        let (mut report, objects) = located.merge(self);
         requested.select(&mut report, &sets);
         let existing = self
             .base
             .as_ref()
-            .map(|base| base.compare(self, &mut report, &project.rendered));
+            .map(|base| base.compare(self, &mut report, &project.rendered, &objects));
         visibility::decide(self, &mut report, existing.unwrap_or_default());
         super::rewrites::withhold(self, &project.rendered, &mut report.findings);
         report.likely_template = project

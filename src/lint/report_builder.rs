@@ -82,7 +82,7 @@ impl ReportBuilder {
     }
 
     /// Keeps one finding for each cause, sorted so that the output never depends on threads. Also returns the objects of all sets.
-    pub(super) fn merge(self, linter: &Linter<'_>) -> (Report, ObjectIndex) {
+    pub(super) fn merge(mut self, linter: &Linter<'_>) -> (Report, ObjectIndex) {
         let (mut report, mut entries) = (self.report, self.entries);
         report.changes = linter.history.take_changes();
         report.rules = linter.rules_that_ran();

@@ -28,7 +28,7 @@ use super::source_map::SourceMap;
 use super::unbuilt::PendingChanges;
 use super::{
     Input, Linter, PlaceOf, SetResult, chart_version, chart_view, coverage, diagnostics,
-    directives, history, oversized,
+    directives, history, oversized, unlisted,
 };
 
 /// Passes a set to a [`super::Observer`].
@@ -83,6 +83,14 @@ pub(super) fn lint(
         None => file_set.grouped_by,
     });
     let mut outcome = lint_sources(linter, (inputs, trees), &set, &policies, &builder);
+    let added = unlisted::findings(
+        linter,
+        file_set,
+        (inputs, trees),
+        (&set, &policies),
+        &builder,
+    );
+    outcome.findings.extend(added);
     let (mut not_evaluated, mut over_budget) = (Vec::new(), Vec::new());
     let is_unbuilt = file_set.grouped_by == GroupedBy::Unbuilt && !file_set.parts.is_empty();
     let pending = PendingChanges::of(if is_unbuilt { inputs } else { &[] }, rendered.project);
@@ -124,7 +132,11 @@ pub(super) fn lint(
     outcome.findings.shrink_to_fit();
     outcome.used = builder.used();
 
-    outcome.existing = index_of(linter, &set, &map);
+    outcome.existing = ObjectIndex::of(&set, file_set, inputs);
+    outcome.existing.add_findings(&set, &outcome.findings);
+    if linter.history.is_enabled() {
+        outcome.existing.add_deployed(&set, &map);
+    }
     outcome.entries = coverage::set_coverage(inputs, trees, &set, &not_evaluated, &name, &map);
     outcome.entries.extend(diagnostics::gaps(&map, inputs));
     outcome
@@ -180,17 +192,6 @@ fn lint_sources(
         );
     }
     outcome
-}
-
-/// Indexes the objects of a set. A comparison also needs to know which of them are deployed.
-fn index_of(linter: &Linter<'_>, set: &ObjectSet<'_>, map: &SourceMap<'_>) -> ObjectIndex {
-    let mut index = ObjectIndex::of(set);
-    let deployed = set
-        .objects
-        .iter()
-        .filter(|object| linter.history.is_enabled() && map.is_deployed(object.source));
-    index.deployed = deployed.map(|object| object.full_name()).collect();
-    index
 }
 
 /// Each file that a rendering of the set uses, with the name of that rendering.
@@ -383,7 +384,7 @@ fn add_findings(
 
 /// Indexes the objects of a set that was not requested.
 pub(super) fn existing(file_set: &FileSet, inputs: &[Input], trees: &[Tree]) -> ObjectIndex {
-    ObjectIndex::of(&object_set(file_set, inputs, trees))
+    ObjectIndex::of(&object_set(file_set, inputs, trees), file_set, inputs)
 }
 
 /// Drops the finding of a general rule if a specific rule reports the same location.

@@ -226,7 +226,7 @@ impl<'a> SourceMap<'a> {
     }
 }
 
-impl MappedText<'_> {
+impl<'a> MappedText<'a> {
     /// Translates a location of the rendering into one of the set.
     pub(super) fn locate(&self, location: Location) -> Location {
         Location {
@@ -259,14 +259,14 @@ impl MappedText<'_> {
     }
 
     /// The whole text of the file that contains a location.
-    pub(super) fn file(&self, location: Location) -> &str {
+    pub(super) fn file(&self, location: Location) -> &'a str {
         let text = self.inputs[self.shared(location).source.0 as usize]
             .text
             .as_deref();
         text.unwrap_or_default()
     }
 
-    pub(super) fn text_at(&self, location: Location) -> &str {
+    pub(super) fn text_at(&self, location: Location) -> &'a str {
         self.file(location)
             .get(location.span.range())
             .unwrap_or_default()

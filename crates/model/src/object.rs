@@ -25,6 +25,8 @@ pub struct Object<'t> {
     pub namespace: Option<Cow<'t, str>>,
     /// `metadata.name`, or `metadata.generateName`; empty when there is neither.
     pub name: Cow<'t, str>,
+    /// The name in its file or generator, if a build has added a prefix, a suffix or a hash.
+    pub written_name: Option<&'t str>,
     /// Helm's `# Source: chart/templates/x.yaml`, if the document carries one.
     pub template: Option<&'t str>,
     /// The chart URL of a release, if another object defines it.
@@ -146,6 +148,7 @@ impl<'t> Object<'t> {
             name: text("name")
                 .or_else(|| text("generateName"))
                 .unwrap_or_default(),
+            written_name: None,
             template,
             chart: None,
             values: None,
@@ -212,6 +215,22 @@ impl<'t> Object<'t> {
             Some(known) => known.scope == Scope::Cluster,
             None => is_cluster_scoped(self.group(), &self.kind),
         }
+    }
+
+    /// Returns whether the kind is known to be namespaced.
+    #[must_use]
+    pub fn is_namespaced(&self) -> bool {
+        let is_own =
+            |it: &&seaworthy_api::ApiResource| it.kind == self.kind && it.group == self.group();
+        let built_in = || seaworthy_api::resources().iter().find(is_own);
+        let custom = || OperatorKind::preferred(self.group(), &self.kind);
+        let scope = match self.operator_kind {
+            Some(known) => Some(known.scope),
+            None => built_in()
+                .map(|it| it.scope)
+                .or_else(|| Some(custom()?.scope)),
+        };
+        scope == Some(Scope::Namespaced)
     }
 
     /// Returns whether the object was exported from a running cluster (`kubectl get -o yaml`).

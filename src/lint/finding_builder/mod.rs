@@ -36,7 +36,7 @@ const CONTEXT: usize = 1;
 pub(super) struct FindingBuilder<'a, 'r> {
     linter: &'a Linter<'r>,
     policies: &'a SetPolicies<'a>,
-    purposes: &'a Purposes<'a>,
+    pub(super) purposes: &'a Purposes<'a>,
     inputs: &'a [Input],
     /// How the objects that are not rendered get into a cluster.
     delivery: Delivery,

@@ -101,6 +101,15 @@ impl<'p> Purposes<'p> {
             .then_some(found)
     }
 
+    /// Whether a file is unused only because it is a patch that no kustomization lists.
+    pub(super) fn is_unused_patch(&self, path: &str) -> bool {
+        let file = self.project.absolute(path);
+        let settings = self.settings(&file);
+        self.proven.contains_key(path)
+            && settings.purpose_of_file(&file).is_none()
+            && self.by_directory(path, settings).is_none()
+    }
+
     /// Whether the configuration sets the purpose of a file, by the path that reports show.
     pub(super) fn is_configured(&self, file: &str) -> bool {
         self.settings(Path::new(file))

@@ -69,6 +69,27 @@ impl<'s, 't> Deployer<'s, 't> {
         self.object.kind == "HelmRelease"
     }
 
+    /// Whether it deploys to the cluster that it is in.
+    #[must_use]
+    pub fn is_local(self) -> bool {
+        let root = self.object.root;
+        let mut clusters = root.each_of(["/spec/destination/server", "/spec/destination/name"]);
+        root.at("/spec/kubeConfig").is_none()
+            && clusters.all(|cluster| {
+                let name = cluster.text();
+                matches!(&*name, "" | "in-cluster")
+                    || name.starts_with("https://kubernetes.default.svc")
+            })
+    }
+
+    /// Whether it leaves the object to others, or only adds fields to it.
+    #[must_use]
+    pub fn shares(self, object: &Object<'_>) -> bool {
+        self.paused_at().is_some()
+            || is_never_updated(object)
+            || has_flux_mark(object, "ssa", "merge")
+    }
+
     /// The field that keeps it from applying changes automatically, or the mapping that lacks `automated`.
     #[must_use]
     pub fn paused_at(self) -> Option<Node<'t>> {

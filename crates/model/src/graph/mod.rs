@@ -10,7 +10,9 @@ mod claims;
 mod custom_references;
 mod cycles;
 mod drivers;
+mod evidence;
 mod index;
+mod managed;
 mod pods;
 mod presence;
 mod products;
@@ -28,6 +30,7 @@ pub use claims::{Claim, ClaimUse, StorageClass, is_default_class, is_usual_class
 pub use custom_references::{CustomReference, custom_references};
 pub use cycles::{GraphEdge, cycles};
 pub use drivers::drives;
+pub use managed::is_gitops_kind;
 pub use presence::{MissingReason, OBJECT_STORE_HOST, ObjectRef, TLS_HOST, pods_with};
 pub(super) use references::references;
 pub use references::{Reference, Referent};
@@ -69,6 +72,8 @@ pub struct GraphIndex<'t> {
     claim_uses: OnceLock<claims::Uses<'t>>,
     default_classes: OnceLock<Vec<usize>>,
     lookup: OnceLock<presence::ObjectLookup>,
+    unread: OnceLock<managed::UnreadOutput<'t>>,
+    written_names: OnceLock<HashIndex>,
     autoscalers: OnceLock<HashIndex>,
     budgets: OnceLock<budgets::Budgets>,
 }

@@ -8,7 +8,7 @@ use seaworthy_base::value::{near, placeholder};
 use seaworthy_yaml::Node;
 
 use super::index::HashIndex;
-use super::{Graph, may_share_namespace, pods, products};
+use super::{Graph, is_gitops_kind, may_share_namespace, pods, products};
 use crate::{Object, ObjectSet, WorkloadRole};
 
 /// The kind under which [`Graph::existing`] lists the hosts of object stores. A finding about such a host needs it to exist.
@@ -52,8 +52,12 @@ impl<'w> ObjectRef<'w> {
 pub enum MissingReason {
     /// The object at this index has almost the same name.
     Misspelled(usize),
+    /// The object at this index has the name, but in another namespace.
+    Elsewhere(usize),
     /// The set contains every object of its cluster.
     Complete,
+    /// Flux or Argo CD manages the cluster from this set, and nothing else creates objects of this kind.
+    Managed,
     /// The set contains this other object of the same kind and namespace.
     Outlier(usize),
     /// The object might be defined elsewhere.
@@ -82,37 +86,58 @@ impl<'s, 't> Graph<'s, 't> {
     /// Returns the evidence that an object is missing; `None` if it is in the set, created at run time, or declared as external.
     #[must_use]
     pub fn absence(self, wanted: ObjectRef<'_>) -> Option<MissingReason> {
-        let ObjectRef {
-            group,
-            kind,
-            namespace,
-            name,
-        } = wanted;
-        let is_known = self.named((group, kind), namespace, name).next().is_some()
-            || products::is_given(kind, name)
-            || self.is_external(wanted)
-            || self.is_made(wanted);
-        if is_known {
+        if self.is_defined(wanted) || self.is_made(wanted) {
             return None;
         }
-        let mut like = self.of_kind((group, kind), namespace).take(MAX_COMPARED);
-        let mut others = self.of_kind((group, kind), None).take(MAX_COMPARED);
+        let kind = (wanted.group, wanted.kind);
+        let mut like = self.of_kind(kind, wanted.namespace).take(MAX_COMPARED);
+        if let Some((index, _)) = like.find(|(_, other)| near::is_typo(wanted.name, &other.name)) {
+            return Some(MissingReason::Misspelled(index));
+        }
+        let is_gitops = is_gitops_kind(wanted.group, wanted.kind);
+        if self.is_undecided(wanted) || is_gitops && self.is_hinted_at(wanted) {
+            return Some(MissingReason::Unknown);
+        }
+        if let Some(index) = self.namesake(wanted) {
+            return Some(MissingReason::Elsewhere(index));
+        }
+        let proof = self.proof_of_absence(wanted.namespace, self.witness(wanted));
+        Some(match self.of_kind(kind, None).next() {
+            _ if proof == MissingReason::Complete => proof,
+            _ if is_gitops && self.has_all_of(wanted) => MissingReason::Managed,
+            Some((other, _)) if wanted.kind == "Namespace" && !self.has_unknown_objects() => {
+                MissingReason::Outlier(other)
+            }
+            _ => proof,
+        })
+    }
+
+    /// Whether the object is in the set, comes with every cluster, or is declared as external.
+    pub(super) fn is_defined(self, wanted: ObjectRef<'_>) -> bool {
+        let mut named = self.named((wanted.group, wanted.kind), wanted.namespace, wanted.name);
+        named.next().is_some()
+            || products::is_given(wanted.kind, wanted.name)
+            || self.is_external(wanted)
+    }
+
+    /// Whether a patch or a variable could give an object of the set the wanted name.
+    pub(super) fn is_undecided(self, wanted: ObjectRef<'_>) -> bool {
         let might_be_it = |other: &Object| {
             placeholder::is_placeholder(&other.name)
-                && other
-                    .namespace
-                    .as_deref()
-                    .is_none_or(|own| Some(own) == namespace || placeholder::is_placeholder(own))
+                && other.namespace.as_deref().is_none_or(|own| {
+                    Some(own) == wanted.namespace || placeholder::is_placeholder(own)
+                })
         };
-        let near = like.find(|(_, other)| near::is_typo(name, &other.name));
-        Some(match near {
-            Some((index, _)) => MissingReason::Misspelled(index),
-            // A variable can stand for any name.
-            None if self.is_patched() || others.any(|(_, other)| might_be_it(other)) => {
-                MissingReason::Unknown
-            }
-            None => self.proof_of_absence(namespace, self.witness(wanted)),
-        })
+        let others = self.of_kind((wanted.group, wanted.kind), None);
+        self.is_patched()
+            || others
+                .take(MAX_COMPARED)
+                .any(|(_, other)| might_be_it(other))
+    }
+
+    /// The objects whose controllers create objects with unknown names in the namespace.
+    pub(super) fn creators(self, namespace: Option<&str>) -> impl Iterator<Item = usize> + use<'s> {
+        self.lookup().creators.find(namespace, ())
     }
 
     /// Returns the name that a missing object's name is a typo of, and the object that defines or creates it.
@@ -126,11 +151,7 @@ impl<'s, 't> Graph<'s, 't> {
             namespace,
             name,
         } = wanted;
-        if self.named((group, kind), namespace, name).next().is_some()
-            || self.lookup().products.count(namespace, (kind, name)) > 0
-            || products::is_given(kind, name)
-            || self.is_external(wanted)
-        {
+        if self.is_defined(wanted) || self.lookup().products.count(namespace, (kind, name)) > 0 {
             return None;
         }
         let defined = self
@@ -224,9 +245,21 @@ impl<'s, 't> Graph<'s, 't> {
         })
     }
 
-    /// Visits every object that the set contains or creates. Pods are visited once per label
+    /// Visits every object that the set contains or creates, with the manifest that defines it. Pods are visited once per label
     /// ([`pods_with`]), because other sets look them up that way.
-    pub fn existing(self, mut visit: impl FnMut(ObjectRef<'_>)) {
+    pub fn existing(self, mut visit_with: impl FnMut(ObjectRef<'_>, Option<&Object<'_>>)) {
+        for object in &self.set.objects {
+            // kustomize also gives a namespace to custom resources that have none.
+            let namespace = object.namespace.as_deref();
+            let own = namespace.filter(|_| !object.is_cluster_scoped());
+            let kind = (object.intended_group(), &*object.kind);
+            visit_with(ObjectRef::new(kind, own, &object.name), Some(object));
+            for (kind, name) in products::object_products(object) {
+                let namespace = namespace.filter(|_| kind != "Namespace");
+                visit_with(ObjectRef::new(("", kind), namespace, &name), Some(object));
+            }
+        }
+        let mut visit = |object: ObjectRef<'_>| visit_with(object, None);
         for workload in self.set.workloads() {
             for label in pods::labels(workload) {
                 visit(ObjectRef::new(
@@ -244,17 +277,6 @@ impl<'s, 't> Graph<'s, 't> {
             .filter_map(|index| self.workload(index));
         for address in stores.flat_map(|store| self.addresses(store)) {
             visit(ObjectRef::new(("", OBJECT_STORE_HOST), None, &address.host));
-        }
-        for object in &self.set.objects {
-            let namespace = object.namespace.as_deref();
-            visit(ObjectRef::new(
-                (object.intended_group(), &object.kind),
-                namespace,
-                &object.name,
-            ));
-            for (kind, name) in products::object_products(object) {
-                visit(ObjectRef::new(("", kind), namespace, &name));
-            }
         }
         for (_, document) in &self.set.documents {
             for (kind, name) in products::kustomization_products(*document) {
@@ -305,7 +327,7 @@ impl<'s, 't> Graph<'s, 't> {
     ///
     /// A release shares its namespace with other releases, and cluster-scoped objects come from installers and providers. There,
     /// only a very similar name is evidence.
-    fn witness(self, wanted: ObjectRef<'_>) -> Option<usize> {
+    pub(super) fn witness(self, wanted: ObjectRef<'_>) -> Option<usize> {
         let mut like = self
             .of_kind((wanted.group, wanted.kind), wanted.namespace)
             .take(MAX_COMPARED);
@@ -330,14 +352,21 @@ impl<'s, 't> Graph<'s, 't> {
     #[must_use]
     pub fn is_made(self, wanted: ObjectRef<'_>) -> bool {
         let lookup = self.lookup();
-        let count = |name: &str| lookup.makers.count(wanted.namespace, name);
+        let is_maker = |name: &str| match wanted.group {
+            group if !is_gitops_kind(group, wanted.kind) => {
+                lookup.makers.count(wanted.namespace, name) > 0
+            }
+            // An object cannot deploy its own source or project.
+            "source.toolkit.fluxcd.io" | "argoproj.io" => false,
+            _ => self.is_unread_deployer(name),
+        };
         let dashes = wanted.name.match_indices('-').map(|(at, _)| at);
         let mut stems = dashes.chain([wanted.name.len()]);
         lookup
             .products
             .count(wanted.namespace, (wanted.kind, wanted.name))
             > 0
-            || stems.any(|end| count(&wanted.name[..end]) > 0)
+            || stems.any(|end| is_maker(&wanted.name[..end]))
     }
 
     /// Returns the objects that are known to create an object of this kind and name.

@@ -24,6 +24,7 @@ pub(super) fn is_given(kind: &str, name: &str) -> bool {
     let is_role = matches!(kind, "Role" | "ClusterRole");
     // <https://docs.goauthentik.io/add-secure-apps/outposts/integrations/kubernetes/>
     kind == "Service" && name.starts_with("ak-outpost-")
+        || kind == "Namespace" && is_given_namespace(name)
         || is_role && access::is_reserved(name)
         || matches!(
             (kind, name),
@@ -41,6 +42,13 @@ pub(super) fn is_given(kind: &str, name: &str) -> bool {
             // <https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/>
             | ("PriorityClass", "system-cluster-critical" | "system-node-critical")
         )
+}
+
+/// Kubernetes reserves `kube-`, and OpenShift, GKE and Rancher have a prefix each. `flux bootstrap` creates `flux-system`.
+fn is_given_namespace(name: &str) -> bool {
+    let prefixes = ["kube-", "openshift-", "gke-", "cattle-"];
+    matches!(name, "default" | "flux-system" | "openshift")
+        || prefixes.iter().any(|prefix| name.starts_with(prefix))
 }
 
 /// Kinds that create only known objects, or none that a pod refers to.
@@ -156,7 +164,31 @@ pub(super) fn object_products<'t>(object: &Object<'t>) -> Vec<CreatedObject<'t>>
         ("apps", "StatefulSet") => made.extend(stateful_set_products(object)),
         _ => {}
     }
+    made.extend(created_namespace(object).map(|name| ("Namespace", name)));
     made
+}
+
+/// Returns the namespace that the object creates. A HelmRelease cannot create the one that it is in.
+fn created_namespace<'t>(object: &Object<'t>) -> Option<Cow<'t, str>> {
+    let root = object.root;
+    let of_argo = |spec: Node<'t>| {
+        let mut options = spec.items_at("/syncPolicy/syncOptions");
+        let creates = options.any(|option| option.text() == "CreateNamespace=true");
+        spec.text_at("/destination/namespace").filter(|_| creates)
+    };
+    match (object.group(), &*object.kind) {
+        ("helm.toolkit.fluxcd.io", "HelmRelease") | ("helm.cattle.io", "HelmChart") => {
+            let creates = root.is_true("/spec/install/createNamespace")
+                || root.is_true("/spec/createNamespace");
+            root.text_at("/spec/targetNamespace").filter(|_| creates)
+        }
+        ("argoproj.io", "Application") => of_argo(root.get("spec")?),
+        ("argoproj.io", "ApplicationSet") => of_argo(root.at("/spec/template/spec")?),
+        ("project.openshift.io", _)
+        | ("hnc.x-k8s.io", "SubnamespaceAnchor")
+        | ("kubeflow.org", "Profile") => Some(object.name.clone()),
+        _ => None,
+    }
 }
 
 /// Returns the Secrets that a job creates with `--secret-name=x`, as webhook certificate jobs do.

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use seaworthy_base::finding::ObjectName;
+use seaworthy_model::graph::is_gitops_kind;
 
 use super::path::has_extension;
 use super::read::read_small;
@@ -45,7 +46,15 @@ const NAMES: &[&str] = &[
 ];
 
 /// A file that creates objects contains one of these.
-const MARKERS: &[&str] = &["apiVersion", "k8s", "kubectl", "kubernetes", "oc create"];
+const MARKERS: &[&str] = &[
+    "apiVersion",
+    "argocd",
+    "flux create",
+    "k8s",
+    "kubectl",
+    "kubernetes",
+    "oc create",
+];
 
 /// Terraform and Pulumi resources that install objects without naming them.
 const INSTALLERS: &[&str] = &["resource \"helm_release\"", "helm.v3.", "helm.v4."];
@@ -134,7 +143,8 @@ fn created_by<'o>(
     let mut kinds = FxHashMap::default();
     let candidates = words.iter().flat_map(|word| &by_word[word]).copied();
     let is_created = |object: &&'o ObjectName| {
-        installs
+        let group = object.api_version.split_once('/').unwrap_or_default().0;
+        installs && (!is_gitops_kind(group, &object.kind) || words.contains(name_of(object)))
             || words.contains(name_of(object))
                 && *kinds
                     .entry(&object.kind)
@@ -152,6 +162,7 @@ fn name_of(object: &ObjectName) -> &str {
 fn mentions_kind(folded: &str, kind: &str) -> bool {
     match kind {
         "Pod" => folded.contains("matchlabels"),
+        "AppProject" => folded.contains("proj"),
         _ => folded.contains(&kind.to_ascii_lowercase()) || folded.contains(" create "),
     }
 }
