@@ -87,6 +87,21 @@ examples:
       metadata: {name: pay, namespace: payments}
       #                --- Service defined here
       spec: {selector: {app: pay}, ports: [{port: 80}]}
+    - path: kustomization.yaml
+      text: |
+        namePrefix: east-
+        resources: [wiki.yaml]
+      files:
+        wiki.yaml: |
+          {apiVersion: v1, kind: Service, metadata: {name: wiki}, spec: {ports: [{port: 80}]}}
+          #                                                ---- becomes `east-wiki`
+          ---
+          apiVersion: gateway.networking.k8s.io/v1
+          kind: HTTPRoute
+          metadata: {name: pages}
+          spec:
+            rules: [{backendRefs: [{name: wiki, port: 80}]}]
+            #                             ^^^^ warning: the build renames Service `wiki` to `east-wiki`, but not this reference
   good:
     - |
       apiVersion: gateway.networking.k8s.io/v1

@@ -91,17 +91,18 @@ fn not_created<'t>(context: &SetContext<'_, 't>, uses: &NamespaceUses<'t>) {
         .filter_map(|(name, places)| Some((name, places, graph.absence(wanted(name))?)));
     let absent: Vec<_> = absent.collect();
     let creates_others = uses.len() - absent.len() >= CREATED_FOR_EACH_MISSING * absent.len();
+    let creates_any = context.of_kind("", "Namespace").next().is_some();
     for (name, places, reason) in absent {
-        if creates_others
+        let has_evidence = creates_others
             || matches!(
                 reason,
                 MissingReason::Misspelled(_) | MissingReason::Complete
-            )
-        {
-            for &(index, node) in places.values() {
-                if let Some(found) = missing(context, index, node, wanted(name)) {
-                    found.severity(Severity::Warning);
-                }
+            );
+        for &(index, node) in places.values().filter(|_| has_evidence || creates_any) {
+            let found = missing(context, index, node, wanted(name));
+            let found = found.map(|found| found.severity(Severity::Warning));
+            if let Some(found) = found.filter(|_| !has_evidence) {
+                found.possible();
             }
         }
     }

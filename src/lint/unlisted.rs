@@ -165,6 +165,7 @@ impl FileTree<'_> {
         // Plugins such as KSOPS list their inputs in their own configuration.
         let generators = root.items_at("generators");
         let generators = generators.filter_map(|entry| join(base, &entry.text()));
+        let generators = generators.filter(|path| ancestors(path).any(|above| above == base));
         for generator in generators.collect::<std::collections::BTreeSet<_>>() {
             self.add_paths(&generator.into(), base, &mut named);
         }
@@ -187,7 +188,10 @@ impl FileTree<'_> {
             if let Some(kustomization) = self.kustomizations.get(&*path) {
                 path = kustomization.to_string();
             }
-            if self.files.contains(&*path) && ancestors(&path).any(|above| above == base) {
+            if !named.paths.contains(&path)
+                && self.files.contains(&*path)
+                && ancestors(&path).any(|above| above == base)
+            {
                 let patterns = patterns(&path).map(|pattern| (pattern, file.clone()));
                 named.patterns.extend(patterns);
             }

@@ -20,7 +20,7 @@ use super::{Input, unlisted};
 use lookup::{Lookup, MANAGED, group};
 
 /// Several missing objects are still exceptions if the project defines this many of their kind for each.
-const DEFINED_FOR_EACH_MISSING: usize = 8;
+const DEFINED_FOR_EACH_MISSING: usize = 3;
 
 /// The objects of all sets, and what else can create objects.
 #[derive(Clone, Debug, Default)]
