@@ -133,7 +133,9 @@ pub(super) fn lint(
     outcome.used = builder.used();
 
     outcome.existing = ObjectIndex::of(&set, file_set, inputs);
-    outcome.existing.add_findings(&set, &outcome.findings);
+    outcome
+        .existing
+        .add_findings(&set, file_set, &outcome.findings);
     if linter.history.is_enabled() {
         outcome.existing.add_deployed(&set, &map);
     }

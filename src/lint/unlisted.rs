@@ -30,6 +30,8 @@ const MAX_SEGMENTS: usize = 32;
 pub(super) struct UnlistedFile {
     /// Its path in the project.
     path: Arc<str>,
+    /// The path in the project of the kustomization that omits it.
+    pub(super) kustomization: Arc<str>,
     /// The kustomization or generator that lists the files like it, as reports show it.
     list: Arc<str>,
     /// The entry that would list it.
@@ -149,6 +151,7 @@ impl FileTree<'_> {
         let entry = entry.get(base.len()..)?.trim_start_matches('/');
         Some(UnlistedFile {
             path: path.clone(),
+            kustomization: kustomization.clone(),
             list: self.rendered.shown(list),
             entry: entry.to_owned(),
             is_commented_out: named.words.contains(entry),

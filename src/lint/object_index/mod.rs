@@ -2,11 +2,13 @@
 
 mod lookup;
 
+use std::cell::LazyCell;
 use std::collections::HashSet;
 use std::hash::BuildHasher;
 use std::sync::Arc;
 
 use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
+use seaworthy_base::budget::MAX_COMPARED_EACH;
 use seaworthy_base::finding::{Confidence, Finding, ObjectName, Severity};
 use seaworthy_model::ObjectSet;
 use seaworthy_model::graph::{
@@ -15,6 +17,7 @@ use seaworthy_model::graph::{
 use seaworthy_project::source::Scripts;
 
 use super::file_set::FileSet;
+use super::rendered::SetRendering;
 use super::source_map::SourceMap;
 use super::{Input, unlisted};
 use lookup::{Lookup, MANAGED, group};
@@ -36,6 +39,10 @@ pub(super) struct ObjectIndex {
     deployed: FxHashSet<ObjectName>,
     /// The hashes of the texts of unlisted files.
     unlisted: FxHashSet<u64>,
+    /// The kustomization that omits each unlisted file.
+    omitted_by: FxHashMap<Arc<str>, Arc<str>>,
+    /// The files of the builds of each set that misses an object.
+    builds: FxHashMap<MissingKey, Vec<Arc<FxHashSet<Arc<str>>>>>,
     /// What their own sets know about missing objects.
     reasons: FxHashMap<MissingKey, MissingReason>,
     /// The missing objects that would be defined here if their neighbors are. [`Self::keep_missing`] keeps those whose neighbors are.
@@ -50,6 +57,10 @@ impl ObjectIndex {
     pub(super) fn of(set: &ObjectSet<'_>, file_set: &FileSet, inputs: &[Input]) -> Self {
         let (mut index, graph) = (Self::default(), set.graph());
         let files = file_set.unlisted.iter();
+        for (source, file) in files.clone() {
+            let path = inputs[source.0 as usize].path.clone();
+            index.omitted_by.insert(path, file.kustomization.clone());
+        }
         let files: FxHashMap<_, _> = files
             .map(|(source, _)| (*source, &inputs[source.0 as usize]))
             .collect();
@@ -89,9 +100,17 @@ impl ObjectIndex {
     }
 
     /// Records what a set knows about the objects that its findings miss.
-    pub(super) fn add_findings(&mut self, set: &ObjectSet<'_>, findings: &[Finding]) {
+    pub(super) fn add_findings(
+        &mut self,
+        set: &ObjectSet<'_>,
+        file_set: &FileSet,
+        findings: &[Finding],
+    ) {
         let shown = findings.iter().filter(|it| it.severity > Severity::Info);
+        let files = file_set.parts.iter().flat_map(SetRendering::files);
+        let files = LazyCell::new(|| Arc::new(files.cloned().collect::<FxHashSet<_>>()));
         for key in shown.filter_map(key).collect::<FxHashSet<_>>() {
+            self.builds.insert(key.clone(), vec![Arc::clone(&files)]);
             let object = &*key.0;
             let namespace = Some(&*object.namespace).filter(|name| !name.is_empty());
             let wanted = ObjectRef::new((group(object), &object.kind), namespace, &object.name);
@@ -119,6 +138,10 @@ impl ObjectIndex {
         self.scripts.add(other.scripts);
         self.deployed.extend(other.deployed);
         self.unlisted.extend(other.unlisted);
+        self.omitted_by.extend(other.omitted_by);
+        for (key, builds) in other.builds {
+            self.builds.entry(key).or_default().extend(builds);
+        }
         self.reasons.extend(other.reasons);
         self.exceptions.extend(other.exceptions);
     }
@@ -211,8 +234,15 @@ impl ObjectIndex {
             self.weigh(finding, object, reason.is_some(), lookup);
             return lookup.contains(object) == (object.kind == OBJECT_STORE_HOST);
         }
-        let is_built = !finding.only_in.is_empty() && finding.severity > Severity::Info;
-        let Some((file, _)) = unlisted.iter().find(|(_, is_meant)| *is_meant && is_built) else {
+        // Listing the file helps only if its kustomization is deployed together with the reference.
+        let would_help = |file: &str| {
+            let builds = self.builds.get(key).into_iter().flatten();
+            let mut builds = builds.take(MAX_COMPARED_EACH);
+            let kustomization = self.omitted_by.get(file);
+            kustomization.is_some_and(|it| builds.any(|files| files.contains(it)))
+        };
+        let mut files = unlisted.iter().filter(|_| !finding.only_in.is_empty());
+        let Some((file, _)) = files.find(|(file, is_meant)| *is_meant && would_help(file)) else {
             return false;
         };
         let (kind, name) = (&object.kind, &object.name);
