@@ -1,4 +1,4 @@
-//! Objects that Flux or Argo CD applies without a namespace, or to one that nothing creates.
+//! Objects that Flux or Argo CD applies without a namespace, or to a missing namespace.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -12,7 +12,7 @@ use seaworthy_yaml::Node;
 
 use super::missing::missing;
 
-/// A repository creates its namespaces if it creates this many for each one that it does not.
+/// A repository creates its namespaces if it creates this many for each missing namespace.
 const CREATED_FOR_EACH_MISSING: usize = 3;
 
 /// The first place in the output of each deployer that puts an object into a namespace.
@@ -44,7 +44,7 @@ pub(crate) fn check(context: &SetContext) {
     not_created(context, &uses);
 }
 
-/// The namespace of an object, and the one that it installs a chart in.
+/// The namespace of an object, and the target namespace of its chart.
 fn namespaces_of<'t>(context: &SetContext<'_, 't>, index: usize, applier: usize) -> Vec<Node<'t>> {
     let object = &context.objects[index];
     let mut pointers = Vec::new();

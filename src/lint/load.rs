@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
-use seaworthy_base::span::{OriginRole, SourceId};
+use seaworthy_base::span::SourceId;
 use seaworthy_base::value::contains;
 use seaworthy_model::{
     Object, ObjectSet, ValuesFiles, is_named_cluster_scoped, is_template, name_charts, objects,
@@ -254,8 +254,7 @@ fn written_name<'t>(object: &Object<'t>, map: &SourceMap<'t>) -> Option<&'t str>
     let text = map.text(object.source)?;
     let name = object.root.at("/metadata/name");
     let name = name.filter(|_| object.template.is_none())?;
-    let mut links = text.links(name.span()).into_iter();
-    let link = links.find(|it| matches!(it.role, OriginRole::Manifest | OriginRole::Generator))?;
+    let link = *text.links(name.span()).first()?;
     let written = text.text_at(link.location).trim_matches(['"', '\'']);
     (!written.is_empty() && written != object.name && object.name.contains(written))
         .then_some(written)

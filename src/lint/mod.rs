@@ -24,6 +24,7 @@ mod kinds;
 mod load;
 mod mask;
 mod merge;
+mod new_files;
 mod object_index;
 mod oversized;
 mod pipeline;

@@ -28,7 +28,7 @@ use super::source_map::SourceMap;
 use super::unbuilt::PendingChanges;
 use super::{
     Input, Linter, PlaceOf, SetResult, chart_version, chart_view, coverage, diagnostics,
-    directives, history, oversized, unlisted,
+    directives, history, new_files, oversized,
 };
 
 /// Passes a set to a [`super::Observer`].
@@ -83,7 +83,7 @@ pub(super) fn lint(
         None => file_set.grouped_by,
     });
     let mut outcome = lint_sources(linter, (inputs, trees), &set, &policies, &builder);
-    let added = unlisted::findings(
+    let added = new_files::findings(
         linter,
         file_set,
         (inputs, trees),

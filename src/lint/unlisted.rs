@@ -1,26 +1,18 @@
-//! Finds the manifests that the kustomization beside or above them leaves out, and reports those that a change adds.
+//! Finds the manifests that the kustomization beside or above them leaves out.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use seaworthy_base::files::ProjectFiles;
-use seaworthy_base::finding::{FilePurpose, Finding, Purpose, Violation};
-use seaworthy_base::span::{Location, SourceId};
+use seaworthy_base::span::SourceId;
 use seaworthy_base::value::path::join;
-use seaworthy_engine::violation_at;
-use seaworthy_model::{Object, ObjectSet, objects};
+use seaworthy_model::Object;
 use seaworthy_project::render::{StartKind, ancestors};
 use seaworthy_project::source::SourceKind;
 use seaworthy_yaml::{Node, Tree};
 
-use super::file_policy::SetPolicies;
-use super::file_set::FileSet;
-use super::finding_builder::FindingBuilder;
 use super::rendered::RenderedProject;
-use super::{Input, Linter};
-
-const RULE: &str = "change-not-applied";
 
 /// Deeper files are not compared with the entries of a kustomization, which bounds the work on hostile input.
 const MAX_SEGMENTS: usize = 32;
@@ -29,14 +21,14 @@ const MAX_SEGMENTS: usize = 32;
 #[derive(Clone, Debug, Hash)]
 pub(super) struct UnlistedFile {
     /// Its path in the project.
-    path: Arc<str>,
+    pub(super) path: Arc<str>,
     /// The path in the project of the kustomization that omits it.
     pub(super) kustomization: Arc<str>,
     /// The kustomization or generator that lists the files like it, as reports show it.
-    list: Arc<str>,
+    pub(super) list: Arc<str>,
     /// The entry that would list it.
-    entry: String,
-    is_commented_out: bool,
+    pub(super) entry: String,
+    pub(super) is_commented_out: bool,
 }
 
 /// What a kustomization and its generators name.
@@ -222,64 +214,4 @@ fn directory(path: &str) -> &str {
 pub(super) fn is_for_deployment(object: &Object<'_>) -> bool {
     object.root.at("/metadata/name").is_some()
         && (!object.is("", "Secret") || object.root.get("sops").is_some())
-}
-
-/// Reports the unlisted files of a set that the change under review adds.
-pub(super) fn findings<'t>(
-    linter: &Linter<'_>,
-    file_set: &FileSet,
-    (inputs, trees): (&[Input], &'t [Tree]),
-    (set, policies): (&ObjectSet<'t>, &SetPolicies<'_>),
-    builder: &FindingBuilder<'_, '_>,
-) -> Vec<Finding> {
-    let rule = || linter.rules.iter().position(|rule| *rule.id == *RULE);
-    let Some((base, rule)) = linter.base.as_ref().and_then(|base| Some((base, rule()?))) else {
-        return Vec::new();
-    };
-    let finding = |(source, file): &(SourceId, UnlistedFile)| {
-        let (input, tree) = (&inputs[source.0 as usize], &trees[source.0 as usize]);
-        if file.is_commented_out
-            || base.project.read(&file.path).is_ok()
-            || base.had_unlisted(input.text.as_deref().ok()?)
-        {
-            return None;
-        }
-        let (what, node) = match input.kind {
-            SourceKind::Kustomization => ("directory", tree.root()?.get("resources")?.key()?),
-            _ => ("file", first_name(set, *source, tree)?),
-        };
-        let at = Location {
-            source: *source,
-            span: node.span(),
-        };
-        let message = format!("nothing applies this {what}: `{}` omits it", file.list);
-        let violation = Violation {
-            case: Some("unlisted".into()),
-            help: Some(format!("list `{}` there", file.entry)),
-            ..violation_at(at, message)
-        };
-        linter
-            .enables(policies, set, rule, &violation)
-            .then_some(())?;
-        let mut finding = builder.finding(set, (rule, violation))?;
-        // A new patch is unused only because of this mistake.
-        if finding.facts.purpose.purpose == Purpose::Unused
-            && builder.purposes.is_unused_patch(&file.path)
-        {
-            finding.facts.purpose = FilePurpose::default();
-        }
-        Some(finding)
-    };
-    file_set.unlisted.iter().filter_map(finding).collect()
-}
-
-/// The name of the first object for a cluster. The files of other tools also have a `kind`, but no schema.
-fn first_name<'t>(set: &ObjectSet<'t>, source: SourceId, tree: &'t Tree) -> Option<Node<'t>> {
-    let mut all = tree
-        .documents()
-        .flat_map(|document| objects(source, document, None));
-    let first = all.find(|object| {
-        is_for_deployment(object) && (set.is_described(object) || object.namespace.is_some())
-    })?;
-    first.root.at("/metadata/name")
 }
