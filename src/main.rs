@@ -9,6 +9,11 @@ use seaworthy::commands;
 fn main() -> ExitCode {
     let code = match cli::parse(std::env::args_os()) {
         Ok(Invocation::Check(options)) => commands::check(&options),
+        Ok(Invocation::Diff {
+            options,
+            format,
+            has_exit_code,
+        }) => commands::diff(&options, format, has_exit_code),
         Ok(Invocation::Survey {
             options,
             format,

@@ -392,7 +392,7 @@ spec: {maxReplicas: 9, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, n
 }
 
 #[test]
-fn the_summary_shows_images_as_documented_and_no_other_values() {
+fn the_summary_shows_images_as_documented_and_no_password() {
     let repository = shop();
     let documented = include_str!("../docs/cluster-changes.md")
         .lines()

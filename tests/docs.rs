@@ -85,6 +85,7 @@ fn commands(line: &str) -> Vec<Vec<&str>> {
     let starts = words.windows(2).enumerate().filter(|(_, words)| {
         let known = [
             "check",
+            "diff",
             "survey",
             "explain",
             "rules",

@@ -42,6 +42,10 @@ pub(super) struct CheckArgs {
     #[arg(long, short, value_name = "[FORMAT=]FILE", value_parser = output)]
     output: Vec<String>,
 
+    /// In Markdown, link each file to its path below this address, such as `https://github.com/acme/shop/blob/main`.
+    #[arg(long, value_name = "URL")]
+    link_base: Option<String>,
+
     /// Run the rules of these profiles: `default`, `strict`, `pss-baseline`, `pss-restricted`, `nsa`, `cis`, or another linter's
     /// name.
     #[arg(long, value_name = "NAME,..", value_delimiter = ',')]
@@ -206,6 +210,7 @@ impl CheckArgs {
                 self.paths
             },
             outputs: config::Output::read(&self.output, format),
+            link_base: self.link_base,
             profile: self.profile,
             select: self.select,
             ignore: self.ignore,

@@ -41,6 +41,11 @@ choices! {
         "always" => Self::Always;
         "never" => Self::Never;
     }
+    seaworthy_report::DiffFormat {
+        "text" => Self::Text, "For a terminal";
+        "markdown" => Self::Markdown, "For a comment on a pull request";
+        "json" => Self::Json, "For programs";
+    }
     FailOn {
         "error" => Self::At(Severity::Error);
         "warning" => Self::At(Severity::Warning);

@@ -2,6 +2,7 @@
 
 mod check;
 mod choices;
+mod diff;
 mod download;
 mod helm;
 mod render;
@@ -26,6 +27,15 @@ use choices::choice;
 pub enum Invocation {
     /// Check manifests.
     Check(Box<config::Options>),
+    /// Print what a change does to the cluster.
+    Diff {
+        /// The files, and the commit to compare them with.
+        options: Box<config::Options>,
+        /// The output format.
+        format: seaworthy_report::DiffFormat,
+        /// Whether a difference sets the exit code.
+        has_exit_code: bool,
+    },
     /// Download what a check needs.
     Download(Box<config::Options>),
     /// Print rendered objects.
@@ -71,6 +81,7 @@ pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Invocation
         .map_err(UsageError)?;
     Ok(match cli.command {
         Command::Check(check) => Invocation::Check(Box::new(check.into_options())),
+        Command::Diff(diff) => diff.into_request(),
         Command::Survey(survey) => survey.into_request(),
         Command::Explain {
             rule,
@@ -207,6 +218,9 @@ enum Command {
     /// Check manifests and report problems.
     #[command(after_help = AFTER_CHECK)]
     Check(Box<CheckArgs>),
+    /// Show what a change does to the cluster, as a diff of each rendered object
+    #[command(after_help = diff::AFTER_DIFF)]
+    Diff(Box<diff::DiffArgs>),
     /// Print the objects of a chart or kustomization, or those that a Flux or Argo CD object deploys
     #[command(after_help = render::AFTER_RENDER)]
     Render(Box<render::Render>),

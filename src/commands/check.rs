@@ -25,6 +25,8 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     }
     let accepted = baseline.as_ref().filter(|_| !options.write_baseline);
     let linter = run.linter(options).caching(&cache).with_baseline(accepted);
+    let is_markdown = |output: &Output| output.format == Format::Markdown;
+    let linter = linter.making_diffs(options.outputs.iter().any(is_markdown));
     let mut linter = linter.hashing_lines(options.outputs.iter().any(is_sarif));
     let threshold = configuration.threshold(options);
 
@@ -176,6 +178,7 @@ fn view(options: &Options) -> View {
         all: options.all,
         statistics: options.statistics,
         quiet: options.quiet,
+        link_base: options.link_base.clone(),
     }
 }
 

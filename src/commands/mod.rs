@@ -1,6 +1,7 @@
 //! The commands, one per file. Each takes plain options and returns an exit code.
 
 mod check;
+mod diff;
 mod download;
 mod error;
 mod explain;
@@ -29,6 +30,7 @@ use seaworthy_project::source::{confine_named, shown};
 use seaworthy_report::{Format, LogSafe, visible};
 
 pub use check::check;
+pub use diff::diff;
 pub use download::download;
 pub use error::Error;
 use error::fail;

@@ -78,6 +78,8 @@ pub struct Options {
     pub all: bool,
     /// Whether only findings are written.
     pub quiet: bool,
+    /// The address below which the Markdown report links to files.
+    pub link_base: Option<String>,
     /// Whether to show a progress bar.
     pub progress: bool,
 }

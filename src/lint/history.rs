@@ -1,23 +1,29 @@
 //! For `--since` and `--diff-base`: keeps the sets of the earlier commit, and compares each set of today with its own.
 
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::time::{Duration, Instant};
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use seaworthy_base::finding::{Action, Changes, ObjectChange, ObjectName};
-use seaworthy_model::ObjectSet;
-use seaworthy_model::change::Previous;
+use seaworthy_base::finding::{Action, Changes, ObjectName};
+use seaworthy_model::change::{Previous, SetChange};
+use seaworthy_model::{Object, ObjectSet};
 use seaworthy_project::source::SourceKind;
 
+use super::diff::{DiffContext, SetMarks, with_diffs};
 use super::file_set::{FileSet, GroupedBy};
 use super::snapshot::{
     ReadToday, Snapshot, chart_variant, first_file, identity_hashes, incomplete_parts,
     rendered_objects,
 };
-use super::{Input, PlaceOf};
+use super::source_map::SourceMap;
+use super::{Input, Linter, PlaceOf};
 
 /// The group of the rules that report only if there is an earlier commit.
 pub(super) const RULE_GROUP: &str = "changes";
+
+/// How long all sets together can search for the shortest diffs.
+const DIFF_TIME: Duration = Duration::from_secs(20);
 
 /// The way in which a run uses the earlier commit.
 #[derive(Debug, Default)]
@@ -44,6 +50,35 @@ pub(super) struct BaseSets {
     still_deployed: Mutex<FxHashSet<ObjectName>>,
     fixed_size_classes: Arc<FxHashSet<String>>,
     changes: Mutex<Changes>,
+    diff_deadline: OnceLock<Instant>,
+}
+
+impl Linter<'_> {
+    /// Records a set, or compares it with its previous version. `alternatives` are its parts, if they are not applied together.
+    pub(super) fn visit_history<'t>(
+        &'t self,
+        file_set: &FileSet,
+        inputs: &[Input],
+        [set, written]: [&ObjectSet<'t>; 2],
+        alternatives: &[ObjectSet<'t>],
+        (place, map): (&PlaceOf<'_>, &SourceMap<'_>),
+    ) {
+        let marks = || {
+            self.makes_diffs
+                .then(|| SetMarks::of([set, written], inputs, map))
+        };
+        match &self.history {
+            History::None => {}
+            _ if file_set.is_remote() => {}
+            History::Recording(sets) => {
+                let snapshot = Snapshot::new(file_set, inputs, set, place, marks());
+                sets.lock()
+                    .unwrap_or_else(PoisonError::into_inner)
+                    .push(snapshot);
+            }
+            History::Comparing(past) => past.compare(file_set, inputs, set, alternatives, &marks),
+        }
+    }
 }
 
 impl History {
@@ -84,28 +119,6 @@ impl History {
         *self = Self::Comparing(Box::new(past));
     }
 
-    /// Records a set, or compares it with its previous version. `alternatives` are its parts, if they are not applied together.
-    pub(super) fn visit<'t>(
-        &'t self,
-        file_set: &FileSet,
-        inputs: &[Input],
-        set: &ObjectSet<'t>,
-        alternatives: &[ObjectSet<'t>],
-        place: &PlaceOf<'_>,
-    ) {
-        match self {
-            Self::None => {}
-            _ if file_set.is_remote() => {}
-            Self::Recording(sets) => {
-                let snapshot = Snapshot::new(file_set, inputs, set, place);
-                sets.lock()
-                    .unwrap_or_else(PoisonError::into_inner)
-                    .push(snapshot);
-            }
-            Self::Comparing(past) => past.compare(file_set, inputs, set, alternatives),
-        }
-    }
-
     /// Returns the changes of all sets. Call it after they were visited.
     pub(super) fn take_changes(&self) -> Option<Changes> {
         let Self::Comparing(past) = self else {
@@ -121,11 +134,12 @@ impl History {
         {
             let empty = ObjectSet::default();
             empty.compare_with(snapshot.restore(&empty, |_| true));
-            past.add(
-                &snapshot.name,
-                snapshot.grouped_by,
-                empty.change().map(|change| change.summary(|_| true)),
-            );
+            let none = SetMarks::default();
+            let marks = snapshot.marks.as_ref().map(|old| [old, &none]);
+            let set = (&snapshot.name, snapshot.grouped_by, &*snapshot.variant);
+            if let Some(change) = empty.change() {
+                past.add(set, change, &|_| true, marks);
+            }
         }
         let mut changes = std::mem::take(&mut *past.changes());
         // If the build failed before, its files formed a directory. Removing a duplicate there deletes nothing.
@@ -140,6 +154,10 @@ impl History {
                 });
             }
         }
+        // The sets of a chart have one name, and finish in any order.
+        for objects in changes.sets.values_mut() {
+            objects.sort_by(|one, other| one.variant.cmp(&other.variant));
+        }
         Some(changes)
     }
 }
@@ -151,6 +169,7 @@ impl BaseSets {
         inputs: &[Input],
         set: &ObjectSet<'t>,
         alternatives: &[ObjectSet<'t>],
+        marks: &dyn Fn() -> Option<SetMarks>,
     ) {
         self.still_deployed().extend(rendered_objects(set));
         let snapshot = self.counterpart(file_set, set);
@@ -166,10 +185,16 @@ impl BaseSets {
             || self.consumed.contains(&first_file(file_set, inputs)),
             |old| old.is_same(inputs, set),
         );
-        if is_unchanged
-            || set.is_unbuilt
-            || snapshot.is_some_and(|old| old.grouped_by == GroupedBy::Unbuilt)
-        {
+        let was_unbuilt = snapshot.is_some_and(|old| old.grouped_by == GroupedBy::Unbuilt);
+        if is_unchanged || set.is_unbuilt || was_unbuilt {
+            match snapshot.filter(|_| !is_unchanged && set.is_unbuilt != was_unbuilt) {
+                Some(_) if was_unbuilt => self.withhold(&file_set.name, set.objects.iter()),
+                Some(old) => {
+                    let old = old.restore(set, |_| true);
+                    self.withhold(&file_set.name, old.set.objects.iter());
+                }
+                None => {}
+            }
             return;
         }
         let previous = |keeps: &dyn Fn(&str) -> bool| Previous {
@@ -190,11 +215,16 @@ impl BaseSets {
                 .get(set.objects[index].source.0 as usize)
                 .is_none_or(|input| !self.consumed.contains(&input.path))
         };
-        self.add(
-            &file_set.name,
-            file_set.grouped_by,
-            set.change().map(|change| change.summary(is_new)),
-        );
+        if let Some(change) = set.change() {
+            let (none, new) = (SetMarks::default(), marks());
+            let old = snapshot.and_then(|old| old.marks.as_ref()).unwrap_or(&none);
+            let set = (
+                &file_set.name,
+                file_set.grouped_by,
+                &*chart_variant(file_set),
+            );
+            self.add(set, change, &is_new, new.as_ref().map(|new| [old, new]));
+        }
         for alternative in alternatives {
             let objects = alternative.objects.iter();
             let paths: FxHashSet<_> = objects
@@ -260,8 +290,33 @@ impl BaseSets {
         self.sets.get(index)
     }
 
-    fn add(&self, name: &Arc<str>, grouped_by: GroupedBy, objects: Option<Vec<ObjectChange>>) {
-        let mut objects = objects.unwrap_or_default();
+    /// Lists the changes of a set. They get diffs if there are the `marks` of both sides.
+    fn add(
+        &self,
+        (name, grouped_by, variant): (&Arc<str>, GroupedBy, &str),
+        change: SetChange<'_, '_>,
+        is_new: &dyn Fn(usize) -> bool,
+        marks: Option<[&SetMarks; 2]>,
+    ) {
+        self.withhold(name, change.uncertain());
+        let entries = change.summary(is_new);
+        let mut objects = match marks {
+            Some(marks) => {
+                let deadline = *self
+                    .diff_deadline
+                    .get_or_init(|| Instant::now() + DIFF_TIME);
+                with_diffs(change, entries, DiffContext { marks, deadline })
+            }
+            None => {
+                let changes = entries.into_iter().map(|entry| entry.change);
+                changes
+                    .filter(|it| it.action != Action::Rewritten)
+                    .collect()
+            }
+        };
+        for object in &mut objects {
+            variant.clone_into(&mut object.variant);
+        }
         match grouped_by {
             // They are listed with the cluster that they are in.
             GroupedBy::RemoteChange => objects.retain(|change| !change.is_deployer),
@@ -276,6 +331,17 @@ impl BaseSets {
             .entry(name.clone())
             .or_default()
             .extend(objects);
+    }
+
+    fn withhold<'o, 't: 'o>(&self, set: &Arc<str>, objects: impl Iterator<Item = &'o Object<'t>>) {
+        for name in objects.map(Object::full_name) {
+            let mut changes = self.changes();
+            changes
+                .withheld
+                .entry(set.clone())
+                .or_default()
+                .insert(name);
+        }
     }
 
     fn still_deployed(&self) -> MutexGuard<'_, FxHashSet<ObjectName>> {

@@ -9,6 +9,7 @@ mod charts;
 mod comparison;
 mod coverage;
 mod diagnostics;
+mod diff;
 mod directives;
 
 mod enforce;
@@ -93,8 +94,10 @@ pub struct Linter<'r> {
     enforced: enforce::Enforced<'r>,
 
     hashes_lines: bool,
+    makes_diffs: bool,
     shows_more: bool,
     history: History,
+    past_secrets: Option<mask::Secrets>,
     base: Option<BaseResult>,
     baseline: Option<&'r Baseline>,
     are_paths_typed: bool,
@@ -206,8 +209,10 @@ impl<'r> Linter<'r> {
             as_written,
             engine,
             hashes_lines: false,
+            makes_diffs: false,
             shows_more: true,
             history: History::None,
+            past_secrets: None,
             base: None,
             baseline: None,
             are_paths_typed: false,
@@ -245,6 +250,13 @@ impl<'r> Linter<'r> {
     #[must_use]
     pub fn hashing_lines(mut self, hashes_lines: bool) -> Self {
         self.hashes_lines = hashes_lines;
+        self
+    }
+
+    /// Gives each of [`Report::changes`] its diff. Only some formats show them, and they take time.
+    #[must_use]
+    pub fn making_diffs(mut self, makes_diffs: bool) -> Self {
+        self.makes_diffs = makes_diffs;
         self
     }
 

@@ -74,8 +74,9 @@ impl Linter<'_> {
         let sets = FileSet::all(self, past, &project.rendered);
         let requested = RequestedPaths::of(past, &project.rendered);
         let (located, _) = self.check(&project, &sets, &requested, &|_| (), &|_, _, _| ());
+        let secrets = located.secrets.only_values();
         let base = BaseResult::new(name, snapshot, &project, today, located.merge(self));
-        self.base = Some(base);
+        (self.base, self.past_secrets) = (Some(base), Some(secrets));
         self.history.start_comparing(&|path| {
             let bytes = today
                 .read(&today.path_of(&resolved(Path::new(path)))?)

@@ -18,7 +18,7 @@ pub(super) struct ReportBuilder {
     entries: Vec<FileCoverage>,
     used: FxHashSet<Used>,
     users: merge::Users,
-    secrets: Secrets,
+    pub(super) secrets: Secrets,
     /// The findings of enforced rules in files and bases by themselves.
     included: Vec<Finding>,
     /// The findings in the branches of charts.
@@ -113,7 +113,7 @@ impl ReportBuilder {
         report
             .charts
             .sort_by(|left, right| left.path.cmp(&right.path));
-        self.secrets.mask(&mut report);
+        self.secrets.mask(&mut report, linter.past_secrets.as_ref());
         (report, self.existing)
     }
 }

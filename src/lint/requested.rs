@@ -74,6 +74,7 @@ impl<'d> RequestedPaths<'d> {
                 others.remove(&set.name);
             }
             changes.sets.retain(|name, _| !others.contains(name));
+            changes.withheld.retain(|name, _| !others.contains(name));
         }
     }
 

@@ -114,11 +114,14 @@ pub(super) fn lint(
     let alternatives = duplicate
         .as_ref()
         .map_or_else(Vec::new, |found| found.split(&set));
-    linter
-        .history
-        .visit(file_set, inputs, &set, &alternatives, &|location| {
-            builder.place(location)
-        });
+    let place = |location| builder.place(location);
+    linter.visit_history(
+        file_set,
+        inputs,
+        [&set, &written],
+        &alternatives,
+        (&place, &map),
+    );
     match duplicate {
         Some(_) => alternatives.iter().for_each(&mut check_all),
         None => check_all(&set),
@@ -237,11 +240,8 @@ fn lint_remote_change(
         &policies,
         (file_set, purposes),
     );
-    linter
-        .history
-        .visit(file_set, inputs, &set, &[], &|location| {
-            builder.place(location)
-        });
+    let place = |location| builder.place(location);
+    linter.visit_history(file_set, inputs, [&set, &written], &[], (&place, &map));
     let mut outcome = SetResult::default();
     if set.change().is_some() {
         let rules = (0..linter.rules.len())

@@ -11,6 +11,7 @@ use seaworthy_model::{Object, ObjectSet, objects};
 use seaworthy_project::source::SourceKind;
 use seaworthy_yaml::{Syntax, Tree};
 
+use super::diff::SetMarks;
 use super::file_set::{FileSet, GroupedBy};
 use super::{Input, PlaceOf};
 
@@ -30,6 +31,8 @@ pub(super) struct Snapshot {
     /// The objects that were rendered.
     pub(super) deployed: Vec<ObjectName>,
     pub(super) incomplete_parts: FxHashSet<(Arc<str>, u64)>,
+    /// Set if the run makes diffs.
+    pub(super) marks: Option<SetMarks>,
     texts: Vec<SnapshotText>,
     manifests: Vec<Manifest>,
     appliers: FxHashMap<SourceId, usize>,
@@ -67,6 +70,7 @@ impl Snapshot {
         inputs: &[Input],
         set: &ObjectSet<'_>,
         place: &PlaceOf<'_>,
+        marks: Option<SetMarks>,
     ) -> Self {
         let mut indices = 0..;
         let texts = by_text(inputs, set).map(|(input, objects)| SnapshotText {
@@ -98,6 +102,7 @@ impl Snapshot {
             identities: identity_hashes(set),
             deployed: rendered_objects(set),
             incomplete_parts: incomplete_parts(file_set, inputs, set),
+            marks,
             texts: texts.collect(),
             manifests: manifests(inputs, set, place),
             appliers: set.appliers.clone(),

@@ -108,7 +108,17 @@ impl<'a> SourceMap<'a> {
             return Vec::new();
         };
         let ranges = text.rendering.output.origins.overlapping(location.span);
-        let links = ranges.flat_map(|range| text.chain(range, location.span));
+        let links = ranges.flat_map(|range| {
+            let origins = &text.rendering.output.origins;
+            let parts = origins
+                .parts(range.1)
+                .flat_map(|part| origins.chain(part.origin));
+            let parts = parts.map(|origin| OriginLink {
+                location: text.locate(origin.location),
+                role: origin.role,
+            });
+            text.chain(range, location.span).into_iter().chain(parts)
+        });
         let is_action = |link: &OriginLink| {
             let before = text.text_at(Location {
                 span: Span {

@@ -4,6 +4,7 @@ mod baseline;
 mod budget;
 mod chart_changes;
 mod custom_rules;
+mod diff;
 mod enforce;
 mod fair_change;
 mod formats;

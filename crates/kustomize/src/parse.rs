@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use rustc_hash::FxHashSet;
 use seaworthy_base::span::{
-    Gap, Location, Origin, OriginId, OriginRole, RenderedText, SourceId, Span,
+    Gap, Location, Origin, OriginId, OriginRole, RenderedText, ScalarPart, SourceId, Span,
 };
 use seaworthy_yaml::{Kind, Node, Style, Tree};
 
@@ -153,7 +153,12 @@ impl Builder<'_> {
         let origin = self.origin_of(node.span(), reader);
         self.check_depth(depth, origin)?;
         let value = match node.kind() {
-            Kind::Scalar => self.convert_scalar(node, reader.dialect, origin),
+            Kind::Scalar => {
+                if let Provenance::Rendered(rendered) = &reader.from {
+                    self.import_parts(node.span(), origin, rendered)?;
+                }
+                self.convert_scalar(node, reader.dialect, origin)
+            }
             Kind::Sequence => {
                 if node.style() == Style::Block
                     && let Some(key) = commented_merge_key(node)
@@ -336,6 +341,29 @@ impl Builder<'_> {
                 ..*link
             }))
         })
+    }
+
+    /// Keeps the values and placeholders inside a scalar, so that reports can mask each of them.
+    fn import_parts(&mut self, span: Span, whole: OriginId, rendered: &RenderedText) -> Result<()> {
+        let origins = &rendered.origins;
+        let is_one_piece = origins.range_at(span.start).contains(span);
+        for (range, id) in origins.within(span) {
+            let own = rendered.text.get(range.range()).filter(|_| !is_one_piece);
+            let earlier = origins.parts(id).map(|part| (part.origin, &*part.text));
+            for (id, text) in own.map(|text| (id, text)).into_iter().chain(earlier) {
+                let first = origins.chain(id).next();
+                let Some(first) = first.filter(|it| it.role != OriginRole::Template) else {
+                    continue;
+                };
+                self.spend(1 + text.len(), whole)?;
+                let location = self.import_location(first.location, rendered);
+                let (origin, text) = (self.new_origin(location, first.role), text.into());
+                self.output
+                    .origins
+                    .add_part(whole, ScalarPart { origin, text });
+            }
+        }
+        Ok(())
     }
 
     fn import_location(&mut self, location: Location, rendered: &RenderedText) -> Location {

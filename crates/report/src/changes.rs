@@ -3,14 +3,15 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use seaworthy_base::finding::{Action, Changes, FieldChange, ObjectChange};
+use seaworthy_base::finding::{Action, Changes, FieldChange, ObjectChange, ObjectDiff, ObjectName};
 
 use super::markdown::cell;
-use super::visible;
+use super::{counted, visible};
 
-/// Half of the 65,536 characters that GitHub allows in a comment, less the headings. The findings get the other half.
-pub(super) const MAX_BYTES: usize = 30_000;
+/// The share of a comment that the table can take.
+const MAX_BYTES: usize = 15_000;
 const MAX_FIELDS: usize = 4;
+const MAX_NAMES: usize = 10;
 const MAX_CODE_CHARACTERS: usize = 120;
 /// Longer tables are collapsed.
 const MAX_OPEN_ROWS: usize = 20;
@@ -31,30 +32,28 @@ pub(super) fn markdown(changes: &Changes) -> String {
             &change.object.kind,
         )
     });
-    let mut counts = BTreeMap::new();
-    rows.iter()
-        .for_each(|(_, change)| *counts.entry(change.action).or_insert(0) += 1);
-    let counts: Vec<_> = counts
-        .iter()
-        .map(|(action, count)| format!("{count} {}", word(*action)))
-        .collect();
     let mut text = "### Changes to the cluster\n\n".to_owned();
     if !changes.unknown.is_empty() {
-        let names: Vec<_> = changes
-            .unknown
-            .iter()
-            .take(MAX_OPEN_ROWS)
-            .map(|name| code(&name.replace('`', "")))
-            .collect();
-        let more = if names.len() < changes.unknown.len() {
-            " and more"
-        } else {
-            ""
-        };
+        let names = changes.unknown.iter();
+        let names = listed(names.map(|name| code(&name.replace('`', ""))));
         text += &format!(
-            "This list might be incomplete. Changed, but not fully rendered: {}{more}.\n\n",
-            names.join(", ")
+            "This list might be incomplete. Changed, but not fully rendered: {names}.\n\n"
         );
+    }
+    if !changes.withheld.is_empty() {
+        let objects = changes.withheld.values().flatten();
+        let names = listed(objects.map(|object| code(&object_name(object))));
+        text += &format!("Not compared, because one side could not be rendered: {names}.\n\n");
+    }
+    rows.retain(|(_, change)| change.action != Action::Rewritten);
+    // A new version of a chart changes a label of every object.
+    let all = rows.len();
+    rows.retain(|(_, change)| !is_cosmetic(change));
+    if rows.len() < all {
+        text += &format!("{}.\n\n", cosmetic_note(all - rows.len()));
+        if rows.is_empty() {
+            return text;
+        }
     }
     if rows.is_empty() {
         return text
@@ -73,7 +72,7 @@ pub(super) fn markdown(changes: &Changes) -> String {
     let _ = writeln!(
         text,
         "{}.\n\n{open}| change | object | details | in |\n|---|---|---|---|",
-        counts.join(", ")
+        counts(changes)
     );
     for (index, (set, change)) in rows.iter().enumerate() {
         let row = row(set, change);
@@ -88,6 +87,49 @@ pub(super) fn markdown(changes: &Changes) -> String {
         text += &row;
     }
     text + "\n" + close
+}
+
+/// The number of objects for each action, such as "2 changed, 1 created". Cosmetic changes do not count.
+pub(super) fn counts(changes: &Changes) -> String {
+    let mut counts = BTreeMap::new();
+    for change in changes
+        .sets
+        .values()
+        .flatten()
+        .filter(|it| !is_cosmetic(it))
+    {
+        *counts.entry(change.action).or_insert(0) += 1;
+    }
+    let counts = counts.into_iter();
+    let counts: Vec<_> = counts
+        .map(|(action, count)| format!("{count} {}", word(action)))
+        .collect();
+    counts.join(", ")
+}
+
+/// Whether only those fields change that a diff leaves out.
+pub(super) fn is_cosmetic(change: &ObjectChange) -> bool {
+    change.action == Action::Changed && change.diff == ObjectDiff::Empty
+}
+
+pub(super) fn cosmetic_note(count: usize) -> String {
+    let objects = counted(count, "object");
+    format!("Not shown: {objects} in which only chart labels, checksums or generated values change")
+}
+
+/// Such as `Deployment shop/web`.
+pub(super) fn object_name(object: &ObjectName) -> String {
+    let name = format!("{}/{}", object.namespace, object.name);
+    format!("{} {}", object.kind, name.trim_start_matches('/'))
+}
+
+/// The first names, and how many are left out.
+fn listed(mut names: impl Iterator<Item = String>) -> String {
+    let first: Vec<_> = names.by_ref().take(MAX_NAMES).collect();
+    match names.count() {
+        0 => first.join(", "),
+        more => format!("{} and {more} more", first.join(", ")),
+    }
 }
 
 fn row(set: &str, change: &ObjectChange) -> String {
@@ -116,7 +158,7 @@ fn row(set: &str, change: &ObjectChange) -> String {
     )
 }
 
-fn word(action: Action) -> &'static str {
+pub(super) fn word(action: Action) -> &'static str {
     match action {
         Action::Refused => "refused",
         Action::Deleted => "deleted",
@@ -124,6 +166,7 @@ fn word(action: Action) -> &'static str {
         Action::Orphaned => "orphaned",
         Action::Changed => "changed",
         Action::Created => "created",
+        Action::Rewritten => "rewritten",
     }
 }
 
@@ -145,7 +188,7 @@ fn field(field: &FieldChange) -> String {
 }
 
 /// A code span that the text cannot end, in a cell that it cannot leave.
-fn code(text: &str) -> String {
+pub(super) fn code(text: &str) -> String {
     let text = visible::line(text).replace(['`', '|', '\\'], "\u{fffd}");
     let cut = if text.chars().count() > MAX_CODE_CHARACTERS || text.is_empty() {
         "…"

@@ -212,7 +212,7 @@ fn suppression_note(suppression: &Suppression) -> String {
 }
 
 /// `2 errors, 1 warning`; empty when nothing is shown.
-fn found(summary: &Summary, paint: Paint) -> String {
+pub(super) fn found(summary: &Summary, paint: Paint) -> String {
     let errors = counted(summary.errors, "error");
     let warnings = counted(summary.warnings, "warning");
     let info = format!("{} info", summary.info);

@@ -9,6 +9,7 @@ mod changes;
 mod charts;
 mod checkstyle;
 mod concise;
+mod diff;
 mod draw;
 mod ending;
 mod fingerprint;
@@ -41,6 +42,7 @@ use std::{fmt, io};
 use serde::{Serialize, Serializer};
 use serde_json::Value;
 
+pub use self::diff::{DiffFormat, write_diff};
 pub use self::ending::counted;
 pub use self::log_safe::LogSafe;
 
@@ -193,6 +195,8 @@ pub struct View {
     pub statistics: bool,
     /// Whether only findings are written: no counts, no last line.
     pub quiet: bool,
+    /// The address below which Markdown links to files.
+    pub link_base: Option<String>,
 }
 
 /// Output that is not written by default.

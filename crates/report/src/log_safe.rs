@@ -7,6 +7,12 @@ use std::io::{self, Write};
 
 use super::Format;
 
+/// The most bytes that a text in Markdown has after [`LogSafe`] has written it.
+pub(super) fn written_length(text: &str) -> usize {
+    let commands = ["##[", "##vso[", "::"].map(|start| text.matches(start).count());
+    text.len() + commands.iter().sum::<usize>()
+}
+
 /// A writer that breaks up workflow commands. JSON and XML still parse to the same values.
 pub struct LogSafe<W> {
     out: W,

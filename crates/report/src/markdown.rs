@@ -4,80 +4,149 @@ use std::cmp::Reverse;
 use std::io;
 
 use seaworthy_base::finding::{Finding, Report};
+use seaworthy_base::value::path::percent_encode;
 
-use super::{View, changes, ending, message_with_template, severity_word, shown, title, visible};
+use super::log_safe::written_length;
+use super::paint::Paint;
+use super::summary::Summary;
+use super::{
+    STDIN, View, by_file, changes, diff, ending, message_with_template, relative, severity_word,
+    title, visible,
+};
 
 /// GitHub takes 1 MiB for the summary of a step:
 /// <https://docs.github.com/en/actions/reference/workflows-and-actions/workflow-commands#step-isolation-and-limits>.
 const MAX_BYTES: usize = 900 * 1024;
 
+/// GitHub takes 65,536 characters for a comment. The rest is for what a script adds.
+pub(super) const MAX_COMMENT_BYTES: usize = 64_000;
+
+/// The shares of a comment that the findings and the last lines can take.
+const MAX_FINDINGS_BYTES: usize = 25_000;
+const MAX_ENDING_BYTES: usize = 5_000;
+
 /// An invisible character. Escapes do not prevent all links: GitHub looks for some of them in the decoded text.
 const WORD_JOINER: &str = "&#8288;";
 
-/// Writes a table of the shown findings, the worst first, and what was covered.
+/// Writes the shown findings, the changes with their diffs, and what was covered.
 pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
-    let mut findings: Vec<_> = shown(report, view).collect();
-    findings.sort_by_key(|finding| Reverse(finding.severity));
-    writeln!(out, "## seaworthy\n")?;
-    let mut limit = MAX_BYTES;
-    if let Some(changes) = &report.changes {
-        writeln!(out, "{}### Findings\n", changes::markdown(changes))?;
-        limit = changes::MAX_BYTES;
-    }
-    if !findings.is_empty() {
-        write_table(&findings, limit, out)?;
-    }
+    let counts = ending::found(&Summary::of(report, view), Paint::new(false));
+    let mut text = match (&*counts, &report.changes) {
+        ("", None) => "## seaworthy: no findings\n\n".to_owned(),
+        ("", Some(_)) => "## seaworthy: no new findings\n\n".to_owned(),
+        _ => format!("## seaworthy: {counts}\n\n"),
+    };
     let plain = View {
         color: false,
         ..view.clone()
     };
     let mut covered = Vec::new();
     ending::write_ending(report, &plain, &mut covered)?;
-    for line in String::from_utf8_lossy(&covered).lines() {
+    let mut ending = String::new();
+    // From the end, because the counts matter most.
+    for line in String::from_utf8_lossy(&covered).lines().rev() {
         // Two spaces keep the line end.
-        writeln!(out, "{}  ", cell(line))?;
-    }
-    Ok(())
-}
-
-fn write_table(findings: &[&Finding], limit: usize, out: &mut dyn io::Write) -> io::Result<()> {
-    writeln!(out, "| severity | where | rule | what |\n|---|---|---|---|")?;
-    let mut written = 0;
-    for (index, finding) in findings.iter().enumerate() {
-        let row = row(finding);
-        written += row.len();
-        if written > limit {
-            writeln!(out, "\n{} more are left out.", findings.len() - index)?;
-            break;
+        let line = prose(line) + "  \n";
+        if ending.len() + line.len() <= MAX_ENDING_BYTES {
+            ending.insert_str(0, &line);
         }
-        writeln!(out, "{row}")?;
     }
-    writeln!(out)
+    if let Some(changes) = &report.changes {
+        text += &findings(report, view, MAX_FINDINGS_BYTES);
+        text += &changes::markdown(changes);
+        let left =
+            MAX_COMMENT_BYTES.saturating_sub(written_length(&text) + written_length(&ending));
+        text += &diff::markdown(changes, left);
+    } else {
+        text += &findings(report, view, MAX_BYTES);
+    }
+    let rule = if ending.is_empty() { "" } else { "---\n\n" };
+    write!(out, "{text}{rule}{ending}")
 }
 
-fn row(finding: &Finding) -> String {
-    let place = &finding.place;
-    let url = finding.url.as_deref().filter(|_| !finding.facts.is_custom);
-    let mut what = cell(&message_with_template(finding));
+/// A list for each file, the files with the worst findings first.
+fn findings(report: &Report, view: &View, limit: usize) -> String {
+    let mut files = Vec::from_iter(by_file(report, view));
+    files.sort_by_key(|(_, findings)| Reverse(findings.iter().map(|it| it.severity).max()));
+    let (mut text, mut left_out) = (String::new(), 0);
+    for (path, mut findings) in files {
+        findings.sort_by_key(|finding| Reverse(finding.severity));
+        let url = view
+            .link_base
+            .as_ref()
+            .and_then(|base| file_url(base, path));
+        let mut heading = format!("#### {}\n\n", linked(code(path), url.as_deref()));
+        for finding in findings {
+            let item = item(finding, url.as_deref());
+            if text.len() + heading.len() + item.len() > limit {
+                left_out += 1;
+            } else {
+                text = text + &std::mem::take(&mut heading) + &item;
+            }
+        }
+        text += if heading.is_empty() { "\n" } else { "" };
+    }
+    if left_out > 0 {
+        text += &format!("{left_out} more are left out.\n\n");
+    }
+    text
+}
+
+fn item(finding: &Finding, file_url: Option<&str>) -> String {
+    let start = finding.place.start;
+    let line_url = file_url.map(|url| format!("{url}#L{}", start.line));
+    let rule_url = finding.url.as_deref().filter(|_| !finding.facts.is_custom);
+    let mut what = prose(&message_with_template(finding));
     if let Some(hidden) = &finding.hidden {
-        what = format!("{what} ({})", cell(&ending::hidden_note(hidden)));
+        what = format!("{what} ({})", prose(&ending::hidden_note(hidden)));
     }
     format!(
-        "| {} | {}:{}:{} | {} | {what} |",
+        "- **{}** at {}: {what} · {}\n",
         severity_word(finding.severity),
-        cell(&place.path),
-        place.start.line,
-        place.start.column,
-        link(&title(finding), url),
+        linked(
+            format!("{}:{}", start.line, start.column),
+            line_url.as_deref()
+        ),
+        link(&title(finding), rule_url),
     )
+}
+
+/// The address of a file, unless it is outside the directory or inside an archive.
+fn file_url(base: &str, path: &str) -> Option<String> {
+    let path = relative(path);
+    let is_outside = path.split('/').any(|name| matches!(name, "" | ".."));
+    (path != STDIN && !is_outside && !path.contains(".tgz/"))
+        .then(|| format!("{}/{}", base.trim_end_matches('/'), percent_encode(path)))
+}
+
+/// Escapes a line, and keeps what it has in backticks as code. It is not for a table, whose `|` would end the code.
+fn prose(text: &str) -> String {
+    let pieces: Vec<_> = text.split('`').collect();
+    // Two code spans without text between them would be read as one.
+    if pieces.len() % 2 == 0 || text.contains("``") {
+        return cell(text);
+    }
+    let piece = |(index, piece): (usize, &str)| match index % 2 {
+        0 => cell(piece),
+        _ => code(piece),
+    };
+    pieces.into_iter().enumerate().map(piece).collect()
+}
+
+fn code(text: &str) -> String {
+    format!("`{}`", visible::line(text).replace('`', "\u{fffd}"))
+}
+
+fn linked(markdown: String, url: Option<&str>) -> String {
+    match url {
+        Some(url) => format!("[{markdown}]({})", address(url)),
+        None => markdown,
+    }
 }
 
 /// Returns a link, or only its text if there is no address.
 pub fn link(text: &str, url: Option<&str>) -> String {
-    match url {
-        Some(url) => format!("[{}]({})", cell(text), address(url)),
-        None => cell(text),
-    }
+    linked(cell(text), url)
 }
 
 /// An address inside parentheses, in a cell.

@@ -35,6 +35,21 @@ impl Paint {
         self.styled(AnsiColor::Green.on_default().bold(), text)
     }
 
+    /// Colors a line of a unified diff by its first character.
+    pub(crate) fn diff_line(self, line: &str) -> String {
+        match line.as_bytes().first() {
+            Some(b'+') => self.styled(AnsiColor::Green.on_default(), line),
+            Some(b'-') => self.styled(AnsiColor::Red.on_default(), line),
+            Some(b'@') => self.word(line),
+            _ => line.to_owned(),
+        }
+    }
+
+    /// Makes a heading stand out.
+    pub(crate) fn bold(self, text: &str) -> String {
+        self.styled(Style::new().bold(), text)
+    }
+
     /// Dims secondary text.
     pub fn dim(self, text: &str) -> String {
         self.styled(Style::new().dimmed(), text)

@@ -66,7 +66,7 @@ fn formats_of_characters() {
     assert!(written(Format::Junit).contains(&format!(">{at}: it is odd</failure>")));
     assert!(written(Format::Tap).contains(&format!("not ok 1 - {at}: some-rule it is odd\n")));
     assert!(written(Format::Tap).contains(&format!("\n  column: {CHARACTER}\n")));
-    assert!(written(Format::Markdown).contains(&format!("| {at} |")));
+    assert!(written(Format::Markdown).contains(&format!(" at {LINE}:{CHARACTER}: ")));
     assert!(written(Format::Html).contains(&format!("</span> {LINE}:{CHARACTER} <a")));
 }
 
@@ -158,7 +158,7 @@ fn manifest_text_is_escaped() {
     }
     assert!(text(Format::Tap).contains("a <b>|`c`| \\# SKIP"));
     assert!(text(Format::Markdown).contains(
-        r"a &lt;b&gt;&#124;\`c\`&#124; \# SKIP \[x\](y) &#64;&#8288;all \!\[i\](https&#58;/&#8288;/e) |"
+        r"a &lt;b&gt;&#124;`c`&#124; \# SKIP \[x\](y) &#64;&#8288;all \!\[i\](https&#58;/&#8288;/e) · "
     ));
 }
 

@@ -117,7 +117,11 @@ fn files_of(finding: &Finding) -> impl Iterator<Item = &str> {
 }
 
 /// For each input, the bytes that are part of a Secret or become one.
-fn in_secrets(sets: [&ObjectSet<'_>; 2], inputs: &[Input], map: &SourceMap<'_>) -> Vec<Vec<Span>> {
+pub(super) fn in_secrets(
+    sets: [&ObjectSet<'_>; 2],
+    inputs: &[Input],
+    map: &SourceMap<'_>,
+) -> Vec<Vec<Span>> {
     let mut all = vec![Vec::new(); inputs.len()];
     let mut secret_files = FxHashSet::default();
     let objects = sets.iter().flat_map(|set| &set.objects);
@@ -250,7 +254,7 @@ fn inline_patch_values(root: Node<'_>) -> impl Iterator<Item = Span> {
 }
 
 /// The data of the Secrets that `known` does not cover: those in templates, in values and in strings.
-fn unparsed_data(text: &str, known: &[Span]) -> Vec<Span> {
+pub(super) fn unparsed_data(text: &str, known: &[Span]) -> Vec<Span> {
     let mut found = Vec::new();
     for data in secret_data(text) {
         let first = known.partition_point(|span| span.end as usize <= data.start);

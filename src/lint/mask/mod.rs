@@ -1,5 +1,6 @@
 //! Masks secrets in the finished report. Every format, the baseline and the editor see only the result.
 
+mod diff;
 mod find;
 
 use std::cell::OnceCell;
@@ -9,15 +10,17 @@ use std::sync::Arc;
 
 use aho_corasick::AhoCorasick;
 use rustc_hash::FxHashMap;
-use seaworthy_base::finding::{Finding, Report, ResolvedLocation};
+use seaworthy_base::finding::{Changes, Finding, Report, ResolvedLocation};
 use seaworthy_base::span::Span;
 use seaworthy_rules::credentials_by_form;
+
+pub(super) use diff::{find_parts, secrets_in_objects, secrets_in_text};
 
 /// Shorter values occur in messages by chance.
 const MIN_QUOTED: usize = 6;
 /// Longer lines are searched for in parts.
 const MAX_QUOTED: usize = 1024;
-const STARS: &str = "***";
+pub(super) const STARS: &str = "***";
 
 /// The secrets of some file sets.
 #[derive(Clone, Debug, Default)]
@@ -50,13 +53,23 @@ impl Secrets {
         }
     }
 
+    /// The texts of the secrets, without their places. The changes show objects of an earlier commit.
+    pub(super) fn only_values(&self) -> Self {
+        Self {
+            values: self.values.clone(),
+            ..Self::default()
+        }
+    }
+
     /// Whether one of these bytes is never shown.
     pub(super) fn touches(&self, path: &str, span: Span) -> bool {
         self.within(path, span).next().is_some()
     }
 
     /// Masks excerpts, messages, gaps and changes, and removes the fixes whose edits would show a secret.
-    pub(super) fn mask(mut self, report: &mut Report) {
+    ///
+    /// `earlier` are the secrets of the commit that the changes start from.
+    pub(super) fn mask(mut self, report: &mut Report, earlier: Option<&Self>) {
         self.spans.values_mut().for_each(merge_overlapping);
         let masker = Masker {
             secrets: &self,
@@ -80,17 +93,24 @@ impl Secrets {
             );
             masker.mask_text(&mut entry.reason, Some(MaskReason::Password));
         }
-        let sets = report
-            .changes
-            .iter_mut()
-            .flat_map(|changes| changes.sets.values_mut());
-        for field in sets.flatten().flat_map(|change| &mut change.fields) {
-            for text in [&mut field.path]
-                .into_iter()
-                .chain(&mut field.old)
-                .chain(&mut field.new)
-            {
-                masker.mask_text(text, Some(MaskReason::Password));
+        if let Some(changes) = &mut report.changes {
+            self.add(earlier.cloned().unwrap_or_default());
+            self.mask_changes(changes);
+        }
+    }
+
+    fn mask_changes(&self, changes: &mut Changes) {
+        let masker = Masker {
+            secrets: self,
+            searcher: OnceCell::new(),
+        };
+        for change in changes.sets.values_mut().flatten() {
+            masker.mask_diff(change);
+            for field in &mut change.fields {
+                let values = field.old.iter_mut().chain(&mut field.new);
+                for text in values.chain([&mut field.path]) {
+                    masker.mask_text(text, Some(MaskReason::Password));
+                }
             }
         }
     }
@@ -146,10 +166,7 @@ impl Secrets {
 
     fn within(&self, path: &str, span: Span) -> impl Iterator<Item = &Span> {
         let spans = self.spans.get(path).map_or(&[][..], Vec::as_slice);
-        let first = spans.partition_point(|masked| masked.end <= span.start);
-        spans[first..]
-            .iter()
-            .take_while(move |masked| masked.start < span.end)
+        overlapping(spans, span).iter()
     }
 }
 
@@ -245,17 +262,7 @@ impl Masker<'_> {
     fn find(&self, text: &str, least: Option<MaskReason>) -> Vec<Span> {
         let (mut found, values) = (credentials_by_form(text), &self.secrets.values);
         if let Some(least) = least.filter(|_| !text.is_empty() && !values.is_empty()) {
-            let (searcher, evidence) = self.searcher.get_or_init(|| {
-                (
-                    AhoCorasick::new(values.keys()).ok(),
-                    values.values().copied().collect(),
-                )
-            });
-            let matches = searcher
-                .iter()
-                .flat_map(|it| it.find_overlapping_iter(text));
-            let matches = matches.filter(|one| evidence[one.pattern().as_usize()] >= least);
-            found.extend(matches.map(|one| one.range()));
+            found.extend(self.find_values(text, least));
             found.extend(cut_word(text).filter(|word| {
                 let word = &text[word.clone()];
                 let next = values.range(word.to_owned()..).next();
@@ -266,6 +273,27 @@ impl Masker<'_> {
         merge_overlapping(&mut found);
         found
     }
+
+    fn find_values(&self, text: &str, least: MaskReason) -> impl Iterator<Item = Range<usize>> {
+        let values = &self.secrets.values;
+        let (searcher, evidence) = self.searcher.get_or_init(|| {
+            (
+                AhoCorasick::new(values.keys()).ok(),
+                values.values().copied().collect(),
+            )
+        });
+        let matches = searcher
+            .iter()
+            .flat_map(move |it| it.find_overlapping_iter(text));
+        let matches = matches.filter(move |one| evidence[one.pattern().as_usize()] >= least);
+        matches.map(|one| one.range())
+    }
+}
+
+/// Those of the sorted, separate `spans` that share a byte with `span`.
+pub(super) fn overlapping(spans: &[Span], span: Span) -> &[Span] {
+    let rest = &spans[spans.partition_point(|other| other.end <= span.start)..];
+    &rest[..rest.partition_point(|other| other.start < span.end)]
 }
 
 /// Replaces a secret in a text: only in quotes if it could also be a part of the sentence.
@@ -307,7 +335,7 @@ fn span_of(range: Range<usize>) -> Span {
     Span::new(range.start, range.end)
 }
 
-fn merge_overlapping(spans: &mut Vec<Span>) {
+pub(super) fn merge_overlapping(spans: &mut Vec<Span>) {
     spans.retain(|span| !span.is_empty());
     spans.sort();
     spans.dedup_by(|later, first| {

@@ -12,6 +12,8 @@ pub struct Changes {
     pub sets: BTreeMap<Arc<str>, Vec<ObjectChange>>,
     /// The renderings and files whose inputs changed, but whose objects are not all known.
     pub unknown: BTreeSet<Arc<str>>,
+    /// The objects that only one side has, while the other side might have them in a part that is not rendered. By file set.
+    pub withheld: BTreeMap<Arc<str>, BTreeSet<ObjectName>>,
     /// The renderings that could not be built before the change, so that their findings cannot be compared.
     pub not_compared: BTreeSet<Arc<str>>,
     /// Whether anything in the project could not be rendered.
@@ -31,6 +33,26 @@ pub struct ObjectChange {
     pub is_deployer: bool,
     /// Whether it deploys objects that could not be rendered.
     pub has_unknown_output: bool,
+    /// The Flux or Argo CD object that deploys it.
+    pub deployer: Option<ObjectName>,
+    /// For a chart without a release: the environment or values file that it is rendered with. Otherwise it is empty.
+    pub variant: String,
+    /// The lines that differ.
+    pub diff: ObjectDiff,
+}
+
+/// The lines in which the two versions of an object differ.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum ObjectDiff {
+    /// The run makes no diffs, or the object is compared with its successor.
+    #[default]
+    Absent,
+    /// At most chart labels, checksums and generated values differ.
+    Empty,
+    /// Its aliases or its depth exceed the budget.
+    TooLarge,
+    /// The hunks of a unified diff, with secrets masked.
+    Hunks(String),
 }
 
 /// The kinds of effect on an object, the most dangerous first.
@@ -48,6 +70,8 @@ pub enum Action {
     Changed,
     /// It is new.
     Created,
+    /// Its text changes, but only in defaults, nulls or unknown fields, or it is never updated. Only a run with diffs lists it.
+    Rewritten,
 }
 
 /// A field that differs. A value is `None` if it is absent or might be secret.

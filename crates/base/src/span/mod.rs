@@ -4,7 +4,7 @@ mod origins;
 
 pub use seaworthy_yaml::Span;
 
-pub use origins::{Gap, Origin, OriginId, OriginRole, Origins, RenderedText, narrow};
+pub use origins::{Gap, Origin, OriginId, OriginRole, Origins, RenderedText, ScalarPart, narrow};
 
 /// Which of the texts of a run: its place in the sorted list of sources.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -68,6 +68,17 @@ pub struct Origins {
     all: Vec<Origin>,
     /// The end of each range, in bytes, and its origin. A range begins where the one before it ends.
     ranges: Vec<(u32, Option<OriginId>)>,
+    /// Sorted by the origin of their scalar.
+    parts: Vec<(OriginId, ScalarPart)>,
+}
+
+/// A piece of a scalar that has become one range, although it was put together from several sources.
+#[derive(Clone, Debug)]
+pub struct ScalarPart {
+    /// Where the piece comes from.
+    pub origin: OriginId,
+    /// The piece, as it was written before the scalar was parsed.
+    pub text: Box<str>,
 }
 
 impl RenderedText {
@@ -160,6 +171,21 @@ impl Origins {
         let id = OriginId(NonZeroU32::MIN.saturating_add(self.all.len() as u32));
         self.all.push(origin);
         id
+    }
+
+    /// Records a piece of the scalar whose origin is `whole`. Call it in the order in which these origins were added.
+    pub fn add_part(&mut self, whole: OriginId, part: ScalarPart) {
+        self.parts.push((whole, part));
+    }
+
+    /// The pieces of the scalar with this origin, and of those that it replaced or came through.
+    pub fn parts(&self, id: OriginId) -> impl Iterator<Item = &ScalarPart> {
+        let ids = iter::successors(Some(id), |id| self.get(*id)?.previous);
+        ids.flat_map(|id| {
+            let rest = &self.parts[self.parts.partition_point(|(whole, _)| *whole < id)..];
+            let own = rest.iter().take_while(move |(whole, _)| *whole == id);
+            own.map(|(_, part)| part)
+        })
     }
 
     /// Gives all bytes from the end of the last range up to `end` this origin; `None` for generated text, such as separators.

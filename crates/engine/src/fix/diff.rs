@@ -68,6 +68,22 @@ pub fn unified_diff(path: &str, old: &str, new: &str) -> String {
         .to_string()
 }
 
+/// A line of a diff: its index in the old text and in the new one. A changed line has only one of them.
+pub type LinePair = [Option<usize>; 2];
+
+/// Returns the changed lines in groups, with three lines of context. After the deadline, it settles for larger groups.
+#[must_use]
+pub fn hunks(old: &[&str], new: &[&str], deadline: Instant) -> Vec<Vec<LinePair>> {
+    let operations =
+        similar::capture_diff_slices_deadline(similar::Algorithm::Myers, old, new, Some(deadline));
+    let pairs = |group: Vec<similar::DiffOp>| {
+        let changes = group.iter().flat_map(|one| one.iter_changes(old, new));
+        changes.map(|it| [it.old_index(), it.new_index()]).collect()
+    };
+    let groups = similar::group_diff_ops(operations, 3);
+    groups.into_iter().map(pairs).collect()
+}
+
 fn lines(text: &str) -> impl DoubleEndedIterator<Item = &str> {
     text.split_inclusive('\n')
 }

@@ -20,7 +20,7 @@ use serde_json::Value;
 use layout::Layout;
 
 pub use builder::FixBuilder;
-pub use diff::{difference, unified_diff};
+pub use diff::{LinePair, difference, hunks, unified_diff};
 pub use kustomization::fix_deprecated_field;
 
 /// Bytes of a text, and what replaces them.

@@ -15,6 +15,7 @@ use seaworthy_api::update::{
 use super::{Object, ObjectSet};
 
 pub use deployer::{Deployer, holds_data};
+pub use summary::{SummaryEntry, is_secret_key};
 
 /// A set as it was before the change.
 #[derive(Debug, Default)]
@@ -279,12 +280,20 @@ impl<'s, 't> SetChange<'s, 't> {
 
     /// The indices of the new objects, except those that might have been in a part that could not be rendered.
     pub fn created(self) -> impl Iterator<Item = usize> {
-        unmatched(self.new, &self.comparison.old_indices, self.old)
+        unmatched(self.new, &self.comparison.old_indices, self.old, true)
     }
 
     /// The old indices of the objects that are gone, except those that might be in a part that cannot be rendered.
     pub fn removed(self) -> impl Iterator<Item = usize> {
-        unmatched(self.old, &self.comparison.new_indices, self.new)
+        unmatched(self.old, &self.comparison.new_indices, self.new, true)
+    }
+
+    /// The objects that [`Self::removed`] and [`Self::created`] leave out, because the other side might have them.
+    pub fn uncertain(self) -> impl Iterator<Item = &'s Object<'t>> {
+        let old = unmatched(self.old, &self.comparison.new_indices, self.new, false);
+        let new = unmatched(self.new, &self.comparison.old_indices, self.old, false);
+        let old = old.map(|index| &self.old.objects[index]);
+        old.chain(new.map(|index| &self.new.objects[index]))
     }
 
     /// Whether the change deletes the manifest of a data holder or deployer.
@@ -352,11 +361,12 @@ impl<'s, 't> SetChange<'s, 't> {
     }
 }
 
-/// The objects of `set` that `other` does not have, if the place where they would be in `other` is complete.
+/// The objects of `set` that `other` does not have. `is_complete` says whether their place in `other` must be complete or incomplete.
 fn unmatched(
     set: &ObjectSet<'_>,
     partners: &[Option<usize>],
     other: &ObjectSet<'_>,
+    is_complete: bool,
 ) -> std::vec::IntoIter<usize> {
     let present: FxHashSet<_> = other.objects.iter().map(identity).collect();
     let is_certain = |index| {
@@ -370,10 +380,8 @@ fn unmatched(
             .get(&there)
             .is_none_or(|reason| set.incomplete.get(&here) == Some(reason))
     };
-    Vec::from_iter(
-        (0..partners.len()).filter(|&index| {
-            !present.contains(&identity(&set.objects[index])) && is_certain(index)
-        }),
-    )
+    Vec::from_iter((0..partners.len()).filter(|&index| {
+        !present.contains(&identity(&set.objects[index])) && is_certain(index) == is_complete
+    }))
     .into_iter()
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use seaworthy_api::update::RefusalReason;
-use seaworthy_base::finding::{Action, FieldChange, ObjectChange};
+use seaworthy_base::finding::{Action, FieldChange, ObjectChange, ObjectDiff};
 
 use super::{Deployer, ObjectUpdate, SetChange};
 use crate::ObjectSet;
@@ -31,16 +31,34 @@ const TOOL_GROUPS: [&str; 8] = [
     "skaffold",
 ];
 
+/// The effect of a change on one object, and where to find that object.
+#[derive(Debug)]
+pub struct SummaryEntry {
+    /// The effect, without a diff.
+    pub change: ObjectChange,
+    /// The index of the object in the old set, and in the new one.
+    pub indices: [Option<usize>; 2],
+}
+
 impl SetChange<'_, '_> {
     /// One entry for each object that the change affects. `is_listed` filters the created ones by their index.
     #[must_use]
-    pub fn summary(self, is_listed: impl Fn(usize) -> bool) -> Vec<ObjectChange> {
-        let entry = |set: &ObjectSet<'_>, index: usize, action, fields| ObjectChange {
-            action,
-            object: set.objects[index].full_name(),
-            fields,
-            is_deployer: Deployer::of(index, &set.objects[index]).is_some(),
-            has_unknown_output: set.incomplete.contains_key(&Some(index)),
+    pub fn summary(self, is_listed: impl Fn(usize) -> bool) -> Vec<SummaryEntry> {
+        let entry = |set: &ObjectSet<'_>, index: usize, action, fields| SummaryEntry {
+            change: ObjectChange {
+                action,
+                object: set.objects[index].full_name(),
+                fields,
+                is_deployer: Deployer::of(index, &set.objects[index]).is_some(),
+                has_unknown_output: set.incomplete.contains_key(&Some(index)),
+                deployer: set.deployers(index).next().map(|it| it.object.full_name()),
+                variant: String::new(),
+                diff: ObjectDiff::Absent,
+            },
+            indices: match action {
+                Action::Deleted | Action::Orphaned => [Some(index), None],
+                _ => [self.old_index(index), Some(index)],
+            },
         };
         let mut entries = Vec::new();
         for index in self.created().filter(|&index| is_listed(index)) {
@@ -63,8 +81,9 @@ impl SetChange<'_, '_> {
                 _ if self.is_reinstalled(index) || is_refused && self.is_forced(index) => {
                     Action::Replaced
                 }
+                None if self.is_rewritten(index) => Action::Rewritten,
                 None => continue,
-                Some(_) if self.is_never_updated(index) => continue,
+                Some(_) if self.is_never_updated(index) => Action::Rewritten,
                 Some(_) if is_refused => Action::Refused,
                 Some(_) => Action::Changed,
             };
@@ -74,7 +93,8 @@ impl SetChange<'_, '_> {
                 action,
                 update.map(|update| self.fields(update)).unwrap_or_default(),
             );
-            changed.has_unknown_output |= self.old.incomplete.contains_key(&self.old_index(index));
+            changed.change.has_unknown_output |=
+                self.old.incomplete.contains_key(&self.old_index(index));
             entries.push(changed);
         }
         for old in self.removed() {
@@ -92,6 +112,7 @@ impl SetChange<'_, '_> {
         }
         entries.retain(|entry| {
             let group = entry
+                .change
                 .object
                 .api_version
                 .split('/')
@@ -100,6 +121,11 @@ impl SetChange<'_, '_> {
             !TOOL_GROUPS.iter().any(|tool| group.ends_with(tool))
         });
         entries
+    }
+
+    fn is_rewritten(self, index: usize) -> bool {
+        let old = self.old_index(index).map(|old| &self.old.objects[old]);
+        old.is_some_and(|old| old.root.raw() != self.new.objects[index].root.raw())
     }
 
     fn fields(self, update: &ObjectUpdate<'_>) -> Vec<FieldChange> {
@@ -167,7 +193,8 @@ impl SetChange<'_, '_> {
 }
 
 /// Whether the values below a key might be those of a Secret that an operator or a chart creates.
-fn is_secret_key(key: &str) -> bool {
+#[must_use]
+pub fn is_secret_key(key: &str) -> bool {
     let key = key.to_ascii_lowercase();
     ["stringdata", "secret", "secrets", "credentials"].contains(&&*key)
 }
