@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Runs one check and writes all reports that the job needs. Inputs come as environment variables, see action.yml.
-set -euo pipefail
+# shellcheck source=packaging/action/common.sh
+source "$GITHUB_ACTION_PATH/packaging/action/common.sh"
 
 # Only split words, without expanding globs, quotes or commands. `read` returns 1 at the end of its input.
 read -r -d '' -a paths <<<"$SEAWORTHY_PATHS" || true
@@ -13,6 +14,13 @@ format=concise
 if [[ $SEAWORTHY_ANNOTATIONS == true ]]; then format=github; fi
 if [[ -n $SEAWORTHY_CONFIG ]]; then args+=(--config "$SEAWORTHY_CONFIG"); fi
 if [[ -n $SEAWORTHY_FAIL_ON ]]; then args+=(--fail-on "$SEAWORTHY_FAIL_ON"); fi
+# An option in `args` takes precedence, because none of them can be given twice.
+has() { [[ " ${args[*]-}" == *" $1"* ]]; }
+if [[ -n $SEAWORTHY_BASE ]] && ! has --diff-base && ! has --since; then args+=(--diff-base "$SEAWORTHY_BASE"); fi
+if [[ $SEAWORTHY_DOWNLOAD == true ]] && ! has --download; then args+=(--download); fi
+if commit=$(git rev-parse --verify --quiet HEAD 2>/dev/null) && ! has --link-base; then
+  args+=(--link-base "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$commit")
+fi
 
 code=0
 # The longer form of an empty list is for the bash 3.2 of macOS.
@@ -24,15 +32,16 @@ if ((code > 1)); then
   exit "$code"
 fi
 
-# A summary is limited to 1 MiB. A longer one is cut at the end of a line.
-if (($(wc -c <"$summary") <= 1000000)); then
-  cat "$summary"
-else
-  head -c 1000000 "$summary" | sed '$d'
-fi >>"$GITHUB_STEP_SUMMARY"
-{
-  printf 'findings=%d\n' "$(grep -c '"hidden":null' "$json" || true)"
-  printf 'exit-code=%d\n' "$code"
-  printf 'sarif-file=%s\n' "$sarif"
-  printf 'json-file=%s\n' "$json"
-} >>"$GITHUB_OUTPUT"
+# A summary is limited to 1 MiB.
+first_lines 1000000 "$summary" >>"$GITHUB_STEP_SUMMARY"
+output findings "$(grep -c '"hidden":null' "$json" || true)"
+output exit-code "$code"
+output sarif-file "$sarif"
+output json-file "$json"
+output markdown-file "$summary"
+
+# The key depends on the contents, so that the cache is saved only if something new was downloaded.
+if [[ $SEAWORTHY_DOWNLOAD == true && -d $SEAWORTHY_CACHE_DIR ]]; then
+  files=$(cd "$SEAWORTHY_CACHE_DIR" && find . -type f -exec cksum {} + | LC_ALL=C sort)
+  if [[ -n $files ]]; then output downloads-key "$SEAWORTHY_CACHE_KEY$(sha256 <<<"$files")"; fi
+fi

@@ -1,11 +1,14 @@
-//! Runs the steps of `action.yml` in bash like a GitHub runner, against a local release. Calls to other actions are
-//! only recorded.
+//! Runs the steps of `action.yml` in bash like a GitHub runner, against a local release. The cache and GitHub's API are
+//! stand-ins, and the upload to code scanning is only recorded.
 //!
 //! The runner's behavior is documented at
 //! <https://docs.github.com/en/actions/reference/workflows-and-actions/metadata-syntax> and, for `shell: bash`, at
 //! <https://docs.github.com/en/actions/reference/workflows-and-actions/workflow-syntax>.
 
 #![cfg(unix)]
+
+mod api;
+mod pull_request;
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -27,6 +30,7 @@ fn findings_are_annotated_summed_up_and_fail_the_job() {
         job.steps,
         [
             "Install seaworthy",
+            "Restore the downloads",
             "Lint",
             "Send the findings to code scanning",
             "Fail on findings"
@@ -69,6 +73,7 @@ fn failing_and_annotations_are_optional() {
         ("paths", "shop"),
         ("fail-on", "never"),
         ("annotations", "false"),
+        ("download", "false"),
         ("args", "--select host-pid\n--show info"),
     ]);
 
@@ -129,7 +134,7 @@ fn a_release_is_fetched_once() {
 fn inputs_are_words_and_never_commands() {
     let runner = Runner::new();
     for input in [
-        "version", "checksum", "paths", "args", "config", "fail-on", "releases",
+        "version", "checksum", "paths", "args", "config", "fail-on", "releases", "base",
     ] {
         for value in [
             "$(touch gotcha) `touch gotcha` ; touch gotcha",
@@ -203,6 +208,12 @@ struct Runner {
     home: TempDir,
     releases: String,
     checksum: String,
+    /// The values of `github.*` that the event sets.
+    event: BTreeMap<&'static str, String>,
+    /// The address of GitHub's API.
+    api: String,
+    /// The directory of the action.
+    checkout: PathBuf,
 }
 
 /// The URL of a directory of releases with this version in it, and the SHA-256 of its archive.
@@ -256,6 +267,9 @@ impl Runner {
             home,
             releases,
             checksum,
+            event: BTreeMap::new(),
+            api: String::new(),
+            checkout: env!("CARGO_MANIFEST_DIR").into(),
         }
     }
 
@@ -264,12 +278,23 @@ impl Runner {
         let action: Value =
             serde_yaml::from_str(&fs::read_to_string("action.yml").unwrap()).unwrap();
         let mut known = BTreeMap::new();
-        for (name, input) in action["inputs"].as_mapping().unwrap() {
-            known.insert(
-                format!("inputs.{}", name.as_str().unwrap()),
-                text(&input["default"]),
-            );
+        for name in [
+            "base_ref",
+            "event.merge_group.base_sha",
+            "event.pull_request.number",
+            "token",
+        ] {
+            let value = self.event.get(name).cloned().unwrap_or_default();
+            known.insert(format!("github.{name}"), value);
         }
+        for (name, input) in action["inputs"].as_mapping().unwrap() {
+            let default = filled(&text(&input["default"]), &known);
+            known.insert(format!("inputs.{}", name.as_str().unwrap()), default);
+        }
+        // Each job has its own temporary directory, and its own summary.
+        let _ = fs::remove_dir_all(self.file("temp"));
+        fs::create_dir(self.file("temp")).unwrap();
+        fs::write(self.file("summary"), "").unwrap();
         for (name, value) in [("releases", self.releases.as_str())].iter().chain(inputs) {
             let old = known.insert(format!("inputs.{name}"), (*value).to_owned());
             assert!(old.is_some(), "`{name}` is an input");
@@ -293,6 +318,9 @@ impl Runner {
 
     fn take(&self, step: &Value, known: &mut BTreeMap<String, String>, job: &mut Job) {
         job.steps.push(text(&step["name"]));
+        if text(&step["uses"]).starts_with("actions/cache/") {
+            return self.use_cache(step, known);
+        }
         if step["uses"].is_string() {
             let with = step["with"].as_mapping().unwrap();
             job.sent = with
@@ -331,15 +359,40 @@ impl Runner {
         }
     }
 
+    /// Does what <https://github.com/actions/cache> documents: an entry cannot be replaced, and the newest match is restored.
+    fn use_cache(&self, step: &Value, known: &mut BTreeMap<String, String>) {
+        let [path, key, prefix] =
+            ["path", "key", "restore-keys"].map(|name| filled(&text(&step["with"][name]), known));
+        let copy = |from: &Path, to: &Path| {
+            let copied = Command::new("cp").arg("-R").args([from, to]).status();
+            assert!(copied.unwrap().success());
+        };
+        let saved = fs::read_to_string(self.file("keys")).unwrap_or_default();
+        if text(&step["uses"]).starts_with("actions/cache/save@") {
+            assert!(!saved.lines().any(|old| old == key), "{key} is saved twice");
+            copy(Path::new(&path), &self.file(&key));
+            return fs::write(self.file("keys"), format!("{key}\n{saved}")).unwrap();
+        }
+        let matches = |old: &&str| *old == key || !prefix.is_empty() && old.starts_with(&prefix);
+        if let Some(found) = saved.lines().find(matches) {
+            copy(&self.file(found), Path::new(&path));
+            let outputs = format!("steps.{}.outputs", text(&step["id"]));
+            known.insert(format!("{outputs}.cache-hit"), (found == key).to_string());
+            known.insert(format!("{outputs}.cache-matched-key"), found.to_owned());
+        }
+    }
+
     /// The variables that a runner sets, and the path that earlier steps added to.
     fn surround(&self, bash: &mut Command) {
         let added = fs::read_to_string(self.file("path")).unwrap_or_default();
         let path = std::env::var("PATH").unwrap();
         let path: Vec<_> = added.lines().rev().chain([path.as_str()]).collect();
         bash.env("PATH", path.join(":"))
+            .env_remove("SEAWORTHY_CACHE_DIR")
             .env("CI", "true")
             .env("GITHUB_ACTIONS", "true")
-            .env("GITHUB_ACTION_PATH", env!("CARGO_MANIFEST_DIR"))
+            .env("GITHUB_ACTION_PATH", &self.checkout)
+            .env("GITHUB_API_URL", &self.api)
             .env("GITHUB_OUTPUT", self.file("output"))
             .env("GITHUB_PATH", self.file("path"))
             .env("GITHUB_REPOSITORY", "shop/shop")
@@ -347,7 +400,7 @@ impl Runner {
             .env("GITHUB_STEP_SUMMARY", self.file("summary"))
             .env("RUNNER_ARCH", "X64")
             .env("RUNNER_OS", "Linux")
-            .env("RUNNER_TEMP", self.home.path())
+            .env("RUNNER_TEMP", self.file("temp"))
             .env("RUNNER_TOOL_CACHE", self.file("tools"));
     }
 
@@ -366,29 +419,35 @@ fn filled(text: &str, known: &BTreeMap<String, String>) -> String {
     let mut filled = parts.next().unwrap().to_owned();
     for part in parts {
         let (expression, rest) = part.split_once("}}").unwrap();
-        let expression = expression.trim();
-        assert!(
-            known.contains_key(expression) || expression.starts_with("steps."),
-            "`{expression}` is declared"
-        );
-        filled.push_str(known.get(expression).map_or("", String::as_str));
+        let mut values = expression.split("||").map(|name| value_of(name, known));
+        filled.push_str(values.find(|value| !value.is_empty()).unwrap_or_default());
         filled.push_str(rest);
     }
     filled
 }
 
-/// Evaluates `${{ name == 'text' }}` or `!=`, the only forms in `action.yml`.
+/// The value of a name, or of a text in quotes.
+fn value_of<'a>(term: &'a str, known: &'a BTreeMap<String, String>) -> &'a str {
+    let term = term.trim();
+    if term.starts_with('\'') {
+        return term.trim_matches('\'');
+    }
+    assert!(
+        known.contains_key(term) || term.starts_with("steps."),
+        "`{term}` is declared"
+    );
+    known.get(term).map_or("", String::as_str)
+}
+
+/// Evaluates comparisons with `==` or `!=` that are joined by `&&`, the only form in `action.yml`.
 fn holds(condition: &Value, known: &BTreeMap<String, String>) -> bool {
     let Some(condition) = condition.as_str() else {
         return true;
     };
-    let condition = condition
-        .trim_start_matches("${{")
-        .trim_end_matches("}}")
-        .trim();
-    let (wanted, [name, value]) = match condition.split_once(" == ") {
-        Some((name, value)) => (true, [name, value]),
-        None => (false, condition.split_once(" != ").unwrap().into()),
-    };
-    (filled(&format!("${{{{ {name} }}}}"), known) == value.trim_matches('\'')) == wanted
+    let condition = condition.trim_start_matches("${{").trim_end_matches("}}");
+    condition.split("&&").all(|comparison| {
+        let equal = comparison.split_once(" == ");
+        let (one, other) = equal.or(comparison.split_once(" != ")).unwrap();
+        (value_of(one, known) == value_of(other, known)) == equal.is_some()
+    })
 }
