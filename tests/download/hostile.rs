@@ -76,3 +76,22 @@ fn a_pull_request_cannot_supply_the_downloads() {
         download(&machine).exits(2).complains("is reserved");
     }
 }
+
+#[cfg(unix)]
+#[seaworthy_testing::needs_program("git")]
+#[test]
+fn a_pull_request_cannot_make_the_base_name_an_address() {
+    let machine = Machine::new();
+    machine.add("t/Chart.yaml", "{apiVersion: v2, name: t, version: 1.0.0}");
+    machine.commit("project");
+    let metadata = "{apiVersion: v2, name: a, version: 1.0.0, dependencies: [{name: b, version: 1.0.0, repository: '@own'}]}";
+    machine.write(
+        "project/new/a.tgz",
+        seaworthy_testing::archive(&[("a/Chart.yaml", metadata)]),
+    );
+    std::os::unix::fs::symlink("../new", machine.path("project/t/charts")).unwrap();
+    machine.tool("project", "git add .");
+    machine
+        .run("download --diff-base main")
+        .complains("no login was used");
+}

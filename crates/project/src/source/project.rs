@@ -304,13 +304,13 @@ impl Project {
 
     /// Whether a commit borrows this path from the disk, so that both sides of a change have the same dependencies.
     fn is_borrowed(&self, path: &str) -> bool {
-        let is_archive = || {
-            path.ends_with(".tgz")
-                && !gitignore::TrackedFiles::default().contains(&self.root.join(path))
-        };
+        let full = self.root.join(path);
+        // The change can add a link to a file that it commits.
+        let is_untracked = || !gitignore::TrackedFiles::default().contains(&resolved(&full));
         matches!(self.files, Storage::GitSnapshot(_))
-            && self.root.join(path).exists()
-            && (Path::new(path).ends_with("charts") || is_archive() || self.is_ignored(path))
+            && full.exists()
+            && (Path::new(path).ends_with("charts")
+                || (path.ends_with(".tgz") || self.is_ignored(path)) && is_untracked())
     }
 
     fn list_in(&self, files: &Storage, path: &str) -> Option<BTreeSet<(String, bool)>> {
