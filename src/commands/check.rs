@@ -20,9 +20,7 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     let (configuration, discovery) = (&run.configuration, &run.discovery);
     let is_sarif = |output: &Output| output.format == Format::Sarif;
     let cache = seaworthy_project::render::RenderCache::default();
-    if options.download.is_some() {
-        super::download::download_for(options, &run, &cache)?;
-    }
+    super::download::download_for(options, &run, &cache)?;
     let accepted = baseline.as_ref().filter(|_| !options.write_baseline);
     let linter = run.linter(options).caching(&cache).with_baseline(accepted);
     let is_markdown = |output: &Output| output.format == Format::Markdown;

@@ -15,6 +15,9 @@ use crate::download::{DownloadOutcome, Downloader};
 /// Upper limit for downloads that name other downloads. What is nested more deeply remains a gap.
 const MAX_ROUNDS: usize = 16;
 
+/// How many failures are printed before a report, which has them as gaps.
+const MAX_NAMED: usize = 5;
+
 /// The outcome of each download that was tried.
 type DownloadOutcomes = BTreeMap<Remote, DownloadOutcome>;
 
@@ -23,7 +26,8 @@ type DownloadOutcomes = BTreeMap<Remote, DownloadOutcome>;
 /// # Errors
 /// If the configuration is invalid, a path does not exist, or the cache cannot be used.
 pub fn download(options: &Options) -> Result<u8, Error> {
-    let is_complete = download_for(options, &Run::of(options)?, &RenderCache::default())?;
+    let outcomes = download_rounds(options, &Run::of(options)?, &RenderCache::default())?;
+    let is_complete = print_outcomes(&outcomes, options, usize::MAX);
     Ok(if is_complete { CLEAN } else { FOUND })
 }
 
@@ -33,8 +37,17 @@ pub(super) fn download_for(
     run: &Run,
     renderings: &RenderCache,
 ) -> Result<bool, Error> {
+    let outcomes = download_rounds(options, run, renderings)?;
+    Ok(options.download.is_none() || print_outcomes(&outcomes, options, MAX_NAMED))
+}
+
+fn download_rounds(
+    options: &Options,
+    run: &Run,
+    renderings: &RenderCache,
+) -> Result<DownloadOutcomes, Error> {
     let Some(network) = options.download else {
-        return Ok(true);
+        return Ok(DownloadOutcomes::new());
     };
     let cache = run.discovery.project.downloads.cache().map_err(fail)?;
     let unwritable = |error| fail(cannot_write(cache.path(), &error));
@@ -72,7 +85,7 @@ pub(super) fn download_for(
         allowed = logins(options, &base.project)?;
     }
     complete(&run.discovery, &allowed)?;
-    Ok(print_outcomes(&outcomes, options))
+    Ok(outcomes)
 }
 
 /// The addresses for which the change can use logins. Call it after `base` was rendered.
@@ -92,8 +105,8 @@ pub(super) fn logins(options: &Options, base: &Project) -> Result<Logins, Error>
     })
 }
 
-/// Prints each failure and the totals. Returns whether nothing failed.
-fn print_outcomes(outcomes: &DownloadOutcomes, options: &Options) -> bool {
+/// Prints up to `limit` failures and the totals. Returns whether nothing failed.
+fn print_outcomes(outcomes: &DownloadOutcomes, options: &Options, limit: usize) -> bool {
     let (mut new, mut cached) = (0, 0);
     // One cause, such as a missing program, can stop many downloads.
     let mut failures: BTreeMap<String, (String, usize)> = BTreeMap::new();
@@ -112,11 +125,14 @@ fn print_outcomes(outcomes: &DownloadOutcomes, options: &Options) -> bool {
             }
         }
     }
-    for (message, count) in failures.values() {
+    for (message, count) in failures.values().take(limit) {
         match count - 1 {
             0 => terminal::print_stderr(message),
             more => terminal::print_stderr(format_args!("{message} (and {more} more)")),
         }
+    }
+    if failures.len() > limit {
+        terminal::print_stderr("more downloads failed; `seaworthy download` lists them all");
     }
     let failed = outcomes.len() - new - cached;
     if !options.quiet {
