@@ -14,6 +14,7 @@ docs: |
   a value that is passed on whole, as with `toYaml`.
   It also skips keys that hold a YAML anchor, and the values of a missing dependency.
 
+  `unsupported` is a key in the release of a downloaded chart, or below a dependency from a repository.
   `dropped` needs `--since` or `--diff-base`. It reports a key that a downloaded chart no longer reads after an upgrade.
 links:
   - https://github.com/helm/helm/issues/6422
@@ -25,8 +26,10 @@ cases:
   unread:
     severity: info
     help: remove the key, or read it in a template
+  unsupported:
+    help: remove the key, or find the right one in the chart's `values.yaml`
   dropped:
-    help: look for its replacement in the release notes of the new version
+    help: look for its replacement in the chart's release notes
 
 examples:
   bad:
@@ -95,6 +98,22 @@ examples:
           # {{ .Values.image.pull.policy }}
         values.yaml: |
           image: {pull: {policy: Never}}
+    - path: values.yaml
+      text: |
+        cache:
+          size: 2
+          backups: true
+        # ^^^^^^^ no template of chart `cache` reads `cache.backups`
+      files:
+        Chart.yaml: |
+          apiVersion: v2
+          name: web
+          version: 1.0.0
+          dependencies: [{name: cache, version: 1.0.0, repository: "https://charts.example"}]
+        charts/cache/Chart.yaml: |
+          {apiVersion: v2, name: cache, version: 1.0.0}
+        charts/cache/templates/cache.yaml: |
+          # {{ .Values.size }}
   good:
     - path: values.yaml
       text: |

@@ -4,8 +4,10 @@ use std::collections::{HashMap, HashSet};
 use std::path::Path;
 use std::sync::Arc;
 
+use seaworthy_base::files::Download;
 use seaworthy_base::finding::{
-    Concern, Confidence, Delivery, Evidence, Finding, ObjectName, Report, RuleClass, Severity,
+    Concern, Confidence, Delivery, Evidence, FileCoverage, Finding, ObjectName, Report, RuleClass,
+    Severity,
 };
 use seaworthy_project::source::{GitSnapshot, Project, resolved};
 
@@ -97,12 +99,15 @@ impl BaseResult {
                     .as_ref()
                     .is_some_and(|directory| self.failed.contains(directory))
         };
-        part.is_built()
-            && !rendering.output.text.is_empty()
-            && self
-                .built
-                .get(&part.key())
-                .map_or_else(has_failed, |was_built| !was_built)
+        let was_unbuilt =
+            || (self.built.get(&part.key())).map_or_else(has_failed, |was_built| !was_built);
+        !rendering.output.text.is_empty()
+            && (part.is_built() && was_unbuilt() || self.lacks_download(part))
+    }
+
+    /// Whether a rendering still uses downloads, and those of the base are missing.
+    fn lacks_download(&self, part: &SetRendering) -> bool {
+        !part.unit.rendering.downloads.is_empty() && !self.upgrades.missing_before(part).is_empty()
     }
 
     /// Whether a file with this text was already unlisted, so that the change only moves it.
@@ -180,7 +185,7 @@ impl BaseResult {
         existing
     }
 
-    /// Names the renderings that the change repairs. Under `enforce`, each is a gap.
+    /// Names the renderings that the change repairs. A missing download is a gap, and under `enforce` each of them is.
     fn name_not_compared(
         &self,
         linter: &Linter<'_>,
@@ -196,6 +201,16 @@ impl BaseResult {
                 .get_or_insert_default()
                 .not_compared
                 .insert(part.name.clone());
+            for (remote, state) in self.upgrades.missing_before(part) {
+                // A version that no longer exists must not block the change that replaces it.
+                if matches!(state, Download::Pending | Download::Failed(_)) {
+                    let reason = format!("at {}, {}", self.name, remote.status(state));
+                    report.coverage.entries.push(FileCoverage {
+                        pending: (*state == Download::Pending).then(|| Arc::new(remote.clone())),
+                        ..coverage::gap(&part.file, &reason)
+                    });
+                }
+            }
             if linter.is_enforcing() {
                 let reason = format!(
                     "{} could not be built at {}, so it cannot be compared",

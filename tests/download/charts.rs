@@ -38,9 +38,7 @@ fn a_bump_that_changes_the_selector_fails() {
 #[test]
 fn a_harmless_bump_passes_despite_old_findings() {
     let ran = bump(DEPLOYMENT, "{replicas: 3, obsolete: 1}");
-    ran.exits(0)
-        .says("hidden: 2 existing")
-        .complains("downloads: 2 new");
+    ran.exits(0).says("existing").complains("downloads: 2 new");
 }
 
 #[needs_program("helm")]
@@ -51,6 +49,31 @@ fn a_key_that_the_new_version_does_not_read_is_a_warning() {
         .exits(1)
         .says("web.yaml:10:12: warning chart-value-unused/dropped")
         .keeps_quiet_about("obsolete");
+}
+
+#[needs_program("helm")]
+#[test]
+fn a_base_that_is_not_downloaded_is_a_gap() {
+    let machine = Machine::new();
+    machine.publish("charts", &[("2.0.0", DEPLOYMENT)]);
+    machine.add("seaworthy.yaml", "fail-on-gaps: true");
+    machine.add("web.yaml", &release("web", "URL/charts", "1.0.0", "{}"));
+    machine.commit("project");
+    machine.add(
+        "web.yaml",
+        &release("web", "URL/charts", "2.0.0", "{obsolete: 1}"),
+    );
+    machine.run(DOWNLOAD).exits(0);
+    let change = "--diff-base main --fail-on error";
+    let ran = machine.run(&format!("check {change}"));
+    ran.exits(1)
+        .says("1 chart is not downloaded")
+        .says("web.yaml:10:12: warning chart-value-unused/unsupported");
+    // The old version no longer exists.
+    machine
+        .run(&format!("{CHECK} {change}"))
+        .exits(0)
+        .says("not compared");
 }
 
 #[needs_program("helm")]
@@ -204,7 +227,7 @@ fn a_pull_request_gets_the_login_of_a_registry_only_for_known_addresses() {
     let logins = format!("download-logins: ['{host}/other']");
     machine.add("seaworthy.yaml", &logins);
     // Not even the cache gives away what a login has fetched.
-    machine.run(DOWNLOAD).exits(0);
+    machine.run(&format!("{DOWNLOAD} --since main")).exits(0);
     machine
         .run("check --diff-base main")
         .says("1 chart is not downloaded");

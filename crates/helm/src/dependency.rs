@@ -4,11 +4,11 @@ use seaworthy_base::files::{ProjectFiles, Unavailable};
 use seaworthy_base::span::{Gap, Location, SourceId};
 use seaworthy_base::value::{Constraint, SemVer};
 
-use super::RemoteChart;
 use super::chart::Package;
 use super::files::join;
 use super::glob::clean_path;
 use super::template::WrittenValue;
+use super::{Chart, RemoteChart};
 
 /// An entry of `dependencies`.
 #[derive(Debug)]
@@ -20,6 +20,22 @@ pub(super) struct ChartDependency {
     pub file: usize,
     /// Why there is no download of it.
     pub unavailable: Option<Unavailable>,
+}
+
+impl Chart {
+    /// The name of the dependency from a repository that gets a value such as `cache.image.tag`.
+    #[must_use]
+    pub fn remote_dependency_for(&self, path: &str) -> Option<&str> {
+        let (key, _) = path.split_once('.')?;
+        let remote = &self
+            .root
+            .dependencies
+            .iter()
+            .find(|it| it.key == key)?
+            .remote;
+        let is_local = remote.repository.is_empty() || remote.repository.starts_with("file://");
+        (!is_local).then_some(&remote.name)
+    }
 }
 
 impl ChartDependency {

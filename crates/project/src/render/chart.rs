@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use seaworthy_base::files::is_download;
 use seaworthy_base::span::{Location, OriginId, Span, narrow};
 use seaworthy_helm::{
     Chart, ChartOutput, ErrorKind, FileSpan, Release, RemoteChart, SetKind, ValuesLayer,
@@ -236,6 +237,7 @@ impl Job<'_> {
                 chart.text_of(file).unwrap_or_default().to_owned(),
             );
         }
+        let release_file = self.file_span(install.origin).path;
         let (rendering, locate) = (&mut self.rendering, &mut |place: &FileSpan| {
             install.locate(&mut self.builder, place)
         });
@@ -248,11 +250,11 @@ impl Job<'_> {
         rendering.undecided.extend(undecided);
         if !self.settings.is_exact {
             let unused = chart.unused_values(&install.release.values);
-            rendering.warnings.extend(
-                unused
-                    .iter()
-                    .map(|key| chart_findings::unused_key_problem(chart, key, locate)),
-            );
+            rendering.warnings.extend(unused.iter().map(|key| {
+                let file = install.resolve(&key.place.path, key.place.span).path;
+                let is_in_release = is_download(path) && file == release_file;
+                chart_findings::unused_key_problem(chart, key, is_in_release, locate)
+            }));
             let misprinted = template_findings::mistake_problems(&misprinted, locate);
             rendering.warnings.extend(misprinted);
             // The values that only the cluster has are mostly the passwords.

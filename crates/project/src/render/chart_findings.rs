@@ -13,8 +13,11 @@ use super::{RenderProblem, RenderSettings};
 /// The ID of the rule that reports what Helm refuses to render.
 pub const RENDER_FAILED: &str = "chart-render-failed";
 
-/// The rule and case that report a key that no template reads, and that resembles no other key.
-pub const VALUE_UNREAD: &str = "chart-value-unused/unread";
+/// The rules and cases that report a key that no template reads, and that resembles no other key.
+pub const VALUE_UNREAD: [&str; 2] = [
+    "chart-value-unused/unread",
+    "chart-value-unused/unsupported",
+];
 
 /// Upper limit for a message. Charts write whole paragraphs into `fail`.
 const MAX_MESSAGE: usize = 90;
@@ -200,11 +203,14 @@ pub(super) fn error_problem(
     }
 }
 
+/// `is_in_release` says that the key is written in the release of a downloaded chart. Other charts can share a values file.
 pub(super) fn unused_key_problem(
     chart: &Chart,
     key: &UnmatchedKey,
+    is_in_release: bool,
     locate: &mut Locate<'_>,
 ) -> RenderProblem {
+    let dependency = chart.remote_dependency_for(&key.path);
     let (rule, message) = match &key.suggestion {
         Some(meant) if *meant == key.path => (
             "chart-value-unused/dotted",
@@ -214,8 +220,16 @@ pub(super) fn unused_key_problem(
             "chart-value-unused/misspelled",
             format!("`{}` has no effect; did you mean `{meant}`?", key.path),
         ),
+        None if is_in_release || dependency.is_some() => (
+            VALUE_UNREAD[1],
+            format!(
+                "no template of chart `{}` reads `{}`",
+                dependency.unwrap_or(chart.name()),
+                key.path
+            ),
+        ),
         None => (
-            VALUE_UNREAD,
+            VALUE_UNREAD[0],
             format!(
                 "no template of chart `{}` reads `{}`",
                 chart.name(),

@@ -343,7 +343,7 @@ impl Renderer<'_> {
         warnings.extend(
             unused
                 .iter()
-                .map(|key| chart_findings::unused_key_problem(chart, key, locate)),
+                .map(|key| chart_findings::unused_key_problem(chart, key, false, locate)),
         );
         warnings.extend(chart_findings::random_value_problems(
             chart, &random, true, locate,
