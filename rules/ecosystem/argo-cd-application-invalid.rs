@@ -30,6 +30,9 @@ const SYNC_OPTIONS: &[(&str, &[&str])] = &[
     ("ServerSideApply", SWITCH),
     ("SkipDryRunOnMissingResource", SWITCH),
     ("Validate", SWITCH),
+    // Flamingo, a distribution of Argo CD, adds these: <https://flux-subsystem-argo.github.io/website/>.
+    ("AutoCreateFluxResources", SWITCH),
+    ("FluxSubsystem", SWITCH),
 ];
 
 const COMPARE_OPTION: &str = "move it to the annotation `argocd.argoproj.io/compare-options`";

@@ -135,7 +135,7 @@ examples:
         source: {repoURL: "https://git.example/shop.git", path: deploy}
         destination: {server: "arn:aws:eks:eu-west-1:123456789012:cluster/north", namespace: shop}
         syncPolicy:
-          syncOptions: [CreateNamespace=true, PrunePropagationPolicy=orphan, "Replace=${REPLACE}"]
+          syncOptions: [CreateNamespace=true, PrunePropagationPolicy=orphan, FluxSubsystem=true, "Replace=${REPLACE}"]
           managedNamespaceMetadata:
             labels: {pod-security.kubernetes.io/enforce: privileged}
       ---

@@ -2,7 +2,6 @@
 
 use rustc_hash::FxHashSet;
 use seaworthy_base::budget::MAX_COMPARED_EACH;
-use seaworthy_base::finding::Severity;
 use seaworthy_base::value::{contains, glob, placeholder};
 use seaworthy_engine::{Anchor, SetContext};
 use seaworthy_model::{Object, application_sources, application_spec};
@@ -75,9 +74,14 @@ impl<'s, 't> ProjectMember<'s, 't> {
         })
     }
 
-    /// The items of a list of the project; `None` if it is too long to compare.
+    /// The items of a list of the project; `None` if it is unknown or too long to compare.
     fn list(self, key: &str) -> Option<Vec<Node<'t>>> {
-        let items = self.project.root.get("spec")?.items_at(key);
+        let spec = self.project.root.get("spec")?;
+        // Argo CD creates `default` with all permissions. A manifest replaces only the lists that it has.
+        if self.project.name == "default" && spec.get(key).is_none() {
+            return None;
+        }
+        let items = spec.items_at(key);
         Some(items.take(MAX_ENTRIES).collect()).filter(|items: &Vec<_>| items.len() < MAX_ENTRIES)
     }
 
@@ -251,8 +255,11 @@ impl<'s, 't> ProjectMember<'s, 't> {
             ))
             .label((self.project_index, mark), "project defined here");
         // Global projects select by label, and their configuration can be outside the files.
-        if root.is_filled("/metadata/labels") {
-            found.likely().severity(Severity::Warning);
+        let mut keys = root
+            .entries_at("/metadata/labels")
+            .filter_map(Node::key_text);
+        if keys.any(|key| !key.starts_with("app.kubernetes.io/") && !key.starts_with("helm.sh/")) {
+            found.possible();
         }
     }
 }

@@ -12,9 +12,9 @@ docs: |
   - `object`: the Application deploys an object into another namespace, or a kind that is not on the project's
     whitelist. Without `clusterResourceWhitelist`, a project permits no cluster-scoped kind.
 
-  The project must be in the same file set. Nothing is reported if the set configures `globalProjects`. For a project
-  with labels, the finding is a warning, because a global project might select it. A Secret that scopes a repository or
-  cluster to a project also counts.
+  The project must be in the same file set. Nothing is reported if the set configures `globalProjects`. If a project
+  has labels of your choice, a global project might select it, so the finding appears only with `--show possible`.
+  A Secret that scopes a repository or cluster to a project also counts.
 links:
   - https://argo-cd.readthedocs.io/en/stable/user-guide/projects/
 
@@ -66,10 +66,10 @@ examples:
         project: shop
         sources:
           - repoURL: ssh://git@git.example/forks/cart
-          #          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: AppProject `shop` does not permit repository `ssh://git@git.example/forks/cart`
+          #          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ possible: AppProject `shop` does not permit repository `ssh://git@git.example/forks/cart`
             path: deploy
         destination: {name: south, namespace: cart}
-        #                   ^^^^^ warning: AppProject `shop` does not permit cluster `south`
+        #                   ^^^^^ possible: AppProject `shop` does not permit cluster `south`
     - path: argocd/shop.yaml
       text: |
         apiVersion: argoproj.io/v1alpha1
@@ -160,5 +160,19 @@ examples:
       metadata: {name: cart, namespace: argocd}
       spec:
         project: shop
+        source: {repoURL: "https://git.example/cart.git", path: deploy}
+        destination: {name: in-cluster, namespace: cart}
+    - |
+      # The manifest only adds a setting to the project that Argo CD creates.
+      apiVersion: argoproj.io/v1alpha1
+      kind: AppProject
+      metadata: {name: default, namespace: argocd}
+      spec: {orphanedResources: {warn: true}}
+      ---
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: {name: cart, namespace: argocd}
+      spec:
+        project: default
         source: {repoURL: "https://git.example/cart.git", path: deploy}
         destination: {name: in-cluster, namespace: cart}
