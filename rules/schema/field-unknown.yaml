@@ -6,11 +6,11 @@ docs: |
   The field is misspelled or at the wrong level. `kubectl` rejects it, while Helm and controllers silently apply the
   object without it.
 
-  The rule uses the Kubernetes API of the newest target version, or of the latest supported version. Custom resources
-  without a known schema are skipped.
+  The rule uses the Kubernetes API of the newest target version, or of the latest supported version. In a custom resource
+  without a known schema, it finds only fields of `metadata` beside `spec` (case `metadata`, a warning).
 
   Case `built-in-schema` is a warning, because it uses the built-in schema of an operator and your cluster might run
-  another release. Without a similar known field, it appears only with `--show possible`.
+  another release. It appears only with `--show possible`, unless the field is similar to a known one, or valid one level up or down.
   A CRD in the repository or in `--schema-location` takes precedence.
 links:
   - https://kubernetes.io/docs/reference/using-api/api-concepts/#field-validation
@@ -22,6 +22,7 @@ target: object
 server: refuses
 cases:
   built-in-schema: { severity: warning, server: refuses }
+  metadata: { severity: warning }
 
 examples:
   bad:
@@ -68,6 +69,12 @@ examples:
         issuerRef: { name: ca }
         dnsName: [web.example]
       # ^^^^^^^ warning: `Certificate` has no field `spec.dnsName`
+    - |
+      {
+        apiVersion: example.org/v1, kind: Widget, metadata: { name: web }, spec: { size: 2 },
+        labels: { team: shop },
+      # ^^^^^^ warning: `labels` of Widget `web` is outside of `metadata`
+      }
   good:
     - |
       apiVersion: apps/v1

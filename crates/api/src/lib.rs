@@ -36,6 +36,7 @@ pub use custom::{CustomKinds, Operator, OperatorKind, ReferenceField};
 pub use lifecycle::{
     Lifecycle, OLDEST_SUPPORTED, Replacement, current_kind, introduced, lifecycle, lifecycles,
 };
+pub use misplaced::is_metadata_field;
 pub use resources::{ApiResource, resources};
 pub use table::{
     Definition, END_OF_LIFE, Field, Gate, NEWEST, OLDEST, Scope, ServedKind, Type,

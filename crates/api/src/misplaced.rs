@@ -7,6 +7,21 @@ use super::{Definition, Type};
 /// The search depth: one level more than `spec.jobTemplate.spec.template.spec.containers[]`.
 const MAX_DEPTH: usize = 7;
 
+/// Whether a key is one of the fields of `metadata` that people write.
+#[must_use]
+pub fn is_metadata_field(key: &str) -> bool {
+    matches!(
+        key,
+        "annotations"
+            | "finalizers"
+            | "generateName"
+            | "labels"
+            | "name"
+            | "namespace"
+            | "ownerReferences"
+    )
+}
+
 /// Returns the path of the shallowest mapping that accepts this field, such as `spec.template.spec`, if it is unique.
 pub(super) fn belongs_under(
     root: &'static Definition,

@@ -208,6 +208,17 @@ impl<'t> Object<'t> {
         self.is("apps.openshift.io", "DeploymentConfig")
     }
 
+    /// Returns whether it is a custom resource whose `spec.template` is a whole pod. Other operators add their own images.
+    #[must_use]
+    pub fn is_custom_workload(&self) -> bool {
+        matches!(
+            (self.group(), &*self.kind),
+            ("argoproj.io", "Rollout")
+                | ("apps.kruise.io", "CloneSet" | "DaemonSet" | "StatefulSet")
+                | ("serving.knative.dev", "Service")
+        )
+    }
+
     /// Returns whether the kind is known to be cluster-scoped (`kubectl api-resources --namespaced=false`).
     #[must_use]
     pub fn is_cluster_scoped(&self) -> bool {
@@ -252,14 +263,15 @@ impl<'t> Object<'t> {
             return false;
         };
         let lacks = |fields: &[&str]| fields.iter().all(|field| spec.get(field).is_none());
+        let lacks_images = || {
+            let mut containers = spec.items_at("/template/spec/containers").peekable();
+            lacks(&["selector"])
+                && containers.peek().is_some()
+                && containers.all(|container| container.get("image").is_none())
+        };
         match (self.group(), &*self.kind) {
-            ("apps", "Deployment" | "StatefulSet" | "DaemonSet") => {
-                let containers = spec.at("/template/spec/containers");
-                let mut containers = containers.into_iter().flat_map(Node::items).peekable();
-                lacks(&["selector"])
-                    && containers.peek().is_some()
-                    && containers.all(|container| container.get("image").is_none())
-            }
+            ("apps", "Deployment" | "StatefulSet" | "DaemonSet") => lacks_images(),
+            _ if self.is_custom_workload() => lacks_images(),
             ("helm.toolkit.fluxcd.io", "HelmRelease") => lacks(&["chart", "chartRef"]),
             ("kustomize.toolkit.fluxcd.io", "Kustomization") => lacks(&["sourceRef"]),
             _ => false,

@@ -142,6 +142,7 @@ impl<'t> PodSpec<'t> {
             ("argoproj.io", "CronWorkflow") => {
                 return Self::from_workflow(root.at("/spec/workflowSpec")?);
             }
+            _ if object.is_custom_workload() => root.at("/spec/template"),
             _ => None,
         };
         template

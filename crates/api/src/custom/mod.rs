@@ -2,6 +2,7 @@
 
 mod compile;
 mod format;
+mod hint;
 mod installed;
 mod lower;
 mod operators;

@@ -7,6 +7,7 @@ use seaworthy_base::budget::Budget;
 use seaworthy_base::value::placeholder;
 use seaworthy_yaml::{Kind, Node, Scalar, Syntax, Tree};
 
+use super::hint::{FieldOwner, hint};
 use super::lower::{
     Additional, Checks, EnumValue, ListType, SchemaId, SchemaType, Schemas, ValueSchema, word,
 };
@@ -26,11 +27,7 @@ const MAX_DEPTH: u8 = 8;
 pub(super) fn faults<'t>(root: Node<'t>, schemas: &Schemas, minor: u8) -> Vec<Fault<'t>> {
     let budget = budget_for(root);
     let mut validator = CustomValidator::new(schemas, &budget, minor, 0);
-    validator.all(ValidatedValue {
-        node: root,
-        schema: schemas.root,
-        part: Mode::Root,
-    });
+    validator.all(ValidatedValue::new(root, schemas.root, Mode::Root));
     if budget.is_exhausted() {
         // An alternative of `anyOf` that was cut short would look valid.
         return vec![Fault::over_budget(root)];
@@ -60,11 +57,7 @@ pub(crate) fn fault_of_default<'t>(
         fills_in: false,
         ..CustomValidator::new(&schemas, &budget, minor, 0)
     };
-    validator.all(ValidatedValue {
-        node: default,
-        schema: 0,
-        part: Mode::Structure,
-    });
+    validator.all(ValidatedValue::new(default, 0, Mode::Structure));
     let fault = validator
         .faults
         .into_iter()
@@ -90,6 +83,19 @@ struct ValidatedValue<'t> {
     node: Node<'t>,
     schema: SchemaId,
     part: Mode,
+    /// The next mapping above it, and its schema.
+    above: Option<(Node<'t>, SchemaId)>,
+}
+
+impl<'t> ValidatedValue<'t> {
+    const fn new(node: Node<'t>, schema: SchemaId, part: Mode) -> Self {
+        Self {
+            node,
+            schema,
+            part,
+            above: None,
+        }
+    }
 }
 
 /// The validation mode for a value.
@@ -236,11 +242,8 @@ impl<'s, 't> CustomValidator<'s, 't> {
         } else {
             self.faults.extend(metadata_faults(value, self.minor));
             if let Some(schema) = schema.property(name) {
-                self.pending.push(ValidatedValue {
-                    node: value,
-                    schema,
-                    part: Mode::Values(None),
-                });
+                self.pending
+                    .push(ValidatedValue::new(value, schema, Mode::Values(None)));
             }
         }
     }
@@ -263,11 +266,16 @@ impl<'s, 't> CustomValidator<'s, 't> {
                     || placeholder::is_placeholder(name);
                 if !is_known {
                     let names = schema.properties.iter().map(|(name, _)| &**name);
-                    let hint = self.hint(name, parent, schema);
+                    let owner = FieldOwner {
+                        node: parent.node,
+                        schema,
+                        is_root: part == Mode::Root,
+                        above: parent.above,
+                    };
                     self.faults.push(Fault {
                         node: value,
                         correction: Correction::key(name, names),
-                        problem: FaultKind::Unknown(hint),
+                        problem: FaultKind::Unknown(hint(self.schemas, &owner, value)),
                     });
                 }
                 return true;
@@ -288,29 +296,12 @@ impl<'s, 't> CustomValidator<'s, 't> {
                 node: value,
                 schema: below,
                 part,
+                above: Some((parent.node, parent.schema)),
             });
             return true;
         }
         let below = self.schemas.get(below);
         below.is_some_and(|schema| schema.is_nullable)
-    }
-
-    /// Suggests the field that an unknown `name` was meant to be.
-    fn hint(&self, name: &str, parent: ValidatedValue<'t>, schema: &ValueSchema) -> Option<String> {
-        let spec = schema
-            .property("spec")
-            .filter(|_| parent.part == Mode::Root);
-        if spec
-            .and_then(|id| self.schemas.get(id)?.property(name))
-            .is_some()
-        {
-            return Some(format!("`{name}` belongs under `spec`"));
-        }
-        let names = schema.properties.iter().map(|(name, _)| &**name);
-        let near = near_match(name, names)?;
-        // If both are set, they are probably two fields of another release.
-        let is_unset = parent.node.get(near).is_none();
-        is_unset.then(|| format!("did you mean `{near}`?"))
     }
 
     fn missing<'n>(&mut self, node: Node<'t>, names: impl Iterator<Item = &'n str>) {
@@ -347,6 +338,7 @@ impl<'s, 't> CustomValidator<'s, 't> {
                 node,
                 schema: items,
                 part,
+                ..place
             });
             self.pending.extend(places);
         }
@@ -452,7 +444,7 @@ impl<'s, 't> CustomValidator<'s, 't> {
         };
         let all = checks.all_of.iter();
         self.pending
-            .extend(all.map(|&schema| ValidatedValue { node, schema, part }));
+            .extend(all.map(|&schema| ValidatedValue::new(node, schema, part)));
         if self.depth >= MAX_DEPTH {
             return;
         }
@@ -482,7 +474,7 @@ impl<'s, 't> CustomValidator<'s, 't> {
             fills_in: self.fills_in,
             ..CustomValidator::new(self.schemas, self.budget, self.minor, self.depth + 1)
         };
-        validator.all(ValidatedValue { node, schema, part });
+        validator.all(ValidatedValue::new(node, schema, part));
         validator.faults.is_empty()
     }
 
