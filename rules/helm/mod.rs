@@ -17,6 +17,10 @@ pub(super) mod chart_hook_policy_unsafe;
 pub(super) mod chart_metadata_invalid;
 #[path = "chart-selector-unstable.rs"]
 pub(super) mod chart_selector_unstable;
+#[path = "chart-value-malformed.rs"]
+pub(super) mod chart_value_malformed;
+#[path = "chart-version-invalid.rs"]
+pub(super) mod chart_version_invalid;
 #[path = "crd-deleted-with-release.rs"]
 pub(super) mod crd_deleted_with_release;
 #[path = "job-update-immutable.rs"]

@@ -47,6 +47,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
     addresses::check(context);
     generated::check(context);
+    super::values::check(context);
 }
 
 fn evaluate<'t>(context: &ObjectContext<'_, 't>, named: &ReferenceTarget<'t>) -> Option<()> {

@@ -18,7 +18,8 @@ docs: |
   - Services in addresses such as `orders.shop.svc`, and generated ConfigMaps and Secrets in the values of a release.
   - Secrets, ConfigMaps, Services and other objects in the custom resources of known operators.
 
-  Case `kind` reports a mix-up between a namespaced kind and its cluster-scoped variant.
+  Case `kind` reports a mix-up between a namespaced kind and its cluster-scoped variant. Case `values` reports a mistyped claim,
+  Secret or ConfigMap in the values of a release, such as `existingClaim`.
 
   The object might be defined outside the checked files, so a finding needs evidence. Examples are a similar name, the
   same name in another namespace, or a cluster that Flux or Argo CD manages from this repository. Without evidence, it
@@ -34,6 +35,7 @@ cases:
   custom-resource: {}
   near-miss: {}
   kind: {}
+  values: {}
   webhook-service: {}
   api-service: {}
   crd-conversion: {}
@@ -144,6 +146,25 @@ examples:
         #            ^^^^^^^^^^^^^^^ Service `ordres` does not exist; did you mean `orders`?
         MOVED: orders.web.svc.cluster.local
         #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Service `orders` is in namespace `shop`, not in `web`
+    - |
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: { name: shop, namespace: shop }
+      spec:
+        chartRef: { kind: OCIRepository, name: shop }
+        values:
+          persistence: { existingClaim: shop-pohtos }
+          #                             ^^^^^^^^^^^ PersistentVolumeClaim `shop-pohtos` does not exist; did you mean `shop-photos`?
+          archive: { existingClaim: made-by-hand }
+      ---
+      apiVersion: source.toolkit.fluxcd.io/v1
+      kind: OCIRepository
+      metadata: { name: shop, namespace: shop }
+      ---
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: { name: shop-photos, namespace: shop }
+      #                 ----------- PersistentVolumeClaim `shop-photos` defined here
   good:
     - |
       # Built-in objects and defined objects.

@@ -6,6 +6,8 @@ mod refused;
 
 #[path = "cron-schedule-invalid.rs"]
 pub(super) mod cron_schedule_invalid;
+#[path = "embedded-file-invalid.rs"]
+pub(super) mod embedded_file_invalid;
 #[path = "field-dropped.rs"]
 pub(super) mod field_dropped;
 #[path = "field-unknown.rs"]

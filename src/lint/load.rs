@@ -105,8 +105,10 @@ pub(super) fn object_set<'t>(
             continue;
         }
         let source = SourceId(index as u32);
-        if input.kind == SourceKind::Patch {
-            set.patches.push(source);
+        match input.kind {
+            SourceKind::Patch => set.patches.push(source),
+            SourceKind::Values => set.values_files.push(source),
+            _ => {}
         }
         let templates = Templates::new(text, tree);
         for document in tree.documents() {

@@ -43,7 +43,7 @@ pub use inventory::{Inventory, Machines, has_kubespray_variables};
 pub use names::{Address, AddressBook, Hop, HopKind, canonical_host, host_of, service_of_host};
 pub use object::{Object, is_cluster_scoped, is_named_cluster_scoped, objects};
 pub use pod_security::{Level, PodSecurityViolation};
-pub use pointer::{pointer_to, push_field, select_all};
+pub use pointer::{mappings_within, pointer_to, push_field, select_all};
 pub use provisioners::{VolumeTrait, encryption_parameter, provisioner_has, source_of};
 pub use release::{ChartRelease, addresses_of_release, image_of_values};
 pub use roles::{

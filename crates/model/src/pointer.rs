@@ -22,6 +22,18 @@ pub fn select_all<'t>(root: Node<'t>, pointer: &str) -> Vec<Node<'t>> {
     found
 }
 
+/// Returns a node and all below it that are mappings. Aliases are not followed, so each comes once.
+pub fn mappings_within(root: Node<'_>) -> impl Iterator<Item = Node<'_>> {
+    let mut pending = vec![root];
+    let all = std::iter::from_fn(move || {
+        let node = pending.pop()?;
+        let children = node.entries_written().chain(node.items());
+        pending.extend(children.filter(|it| it.kind() != Kind::Scalar && it.alias().is_none()));
+        Some(node)
+    });
+    all.filter(|node| node.kind() == Kind::Mapping)
+}
+
 /// The JSON pointer (RFC 6901) from `root` to the node with this id; empty for the root itself, and for one that is not below it.
 #[must_use]
 pub fn pointer_to(root: Node<'_>, id: u32) -> String {

@@ -30,6 +30,8 @@ pub struct ObjectSet<'t> {
     pub is_undeployed: bool,
     /// The sources that are patches.
     pub patches: Vec<SourceId>,
+    /// The sources that are values files of a chart or a kustomization. Sorted.
+    pub values_files: Vec<SourceId>,
     /// The texts that were rendered. Sorted.
     pub rendered: Vec<SourceId>,
     /// The places at which the template of a chart printed the name of its release. Sorted.

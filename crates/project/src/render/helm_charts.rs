@@ -84,7 +84,10 @@ impl Job<'_> {
                 match self.values_file(directory, layer) {
                     Ok(values) => install.release.values.push(values),
                     // The file might be a part of the chart that is missing.
-                    Err(stop) => return Err(chart.err().unwrap_or(stop)),
+                    Err(stop) if is_in_chart_home(directory, entry, layer) => {
+                        return Err(chart.err().unwrap_or(stop));
+                    }
+                    Err(stop) => return Err(stop),
                 }
             } else {
                 install.add_values(self, layer);
@@ -108,7 +111,7 @@ impl Job<'_> {
     fn find_chart(&mut self, directory: &str, entry: &Value, at: &Value) -> JobResult<String> {
         let [name, version, repository] =
             ["name", "version", "repo"].map(|key| entry.text_of(key).to_owned());
-        let home = entry.get("chartHome").map_or("charts", Value::text);
+        let home = chart_home(entry);
         let local = if version.is_empty() || repository.is_empty() {
             format!("{home}/{name}")
         } else {
@@ -151,4 +154,14 @@ impl Job<'_> {
         self.builder.source(&path);
         Ok(ValuesLayer::file(&path, &text))
     }
+}
+
+fn chart_home(entry: &Value) -> &str {
+    entry.get("chartHome").map_or("charts", Value::text)
+}
+
+fn is_in_chart_home(directory: &str, entry: &Value, file: &Value) -> bool {
+    let [home, file] = [chart_home(entry), file.text()].map(|path| paths::join(directory, path));
+    home.zip(file)
+        .is_none_or(|(home, file)| paths::relative(&home, &file).is_some())
 }

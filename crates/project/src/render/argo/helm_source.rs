@@ -35,6 +35,7 @@ pub(super) fn render_remote(
         root: "",
         chart: "",
     };
+    let mut missing = None;
     for entry in source
         .at(&["helm", "valueFiles"])
         .into_iter()
@@ -43,6 +44,12 @@ pub(super) fn render_remote(
         if entry.text().starts_with('$')
             && let Ok(path) = files.resolve(job, entry)
         {
+            if files.referenced(entry).is_some()
+                && !is_pattern(&path)
+                && !paths::exists(job.files, &path)
+            {
+                missing.get_or_insert(entry);
+            }
             job.rendering
                 .values_files
                 .push((entry.text().to_owned(), path));
@@ -52,7 +59,18 @@ pub(super) fn render_remote(
         Some(remote),
         source.get("chart").unwrap_or(source),
         source.get("targetRevision"),
-    )?;
+    );
+    // A file of another source is missing with or without the chart.
+    let is_required = !source
+        .get("helm")
+        .is_some_and(|helm| helm.flag("ignoreMissingValueFiles"));
+    if let Some(error @ Stop::Error(_)) = missing
+        .filter(|_| is_required)
+        .map(|entry| files.missing(job, entry))
+    {
+        return Err(error);
+    }
+    let chart = chart?;
     render(job, app, source, &chart, &chart)
 }
 
@@ -165,7 +183,7 @@ impl SourceFiles<'_> {
         let mut layers = Vec::new();
         let mut taken = resolved.clone();
         for (entry, path) in entries.iter().zip(&resolved) {
-            let is_pattern = path.contains(['*', '?', '[']);
+            let is_pattern = is_pattern(path);
             let mut is_found = false;
             for path in if is_pattern {
                 matching(job, path)
@@ -198,16 +216,7 @@ impl SourceFiles<'_> {
                 ),
             ));
         }
-        let referenced = entry
-            .text()
-            .strip_prefix('$')
-            .and_then(|text| text.split_once('/'));
-        let referenced = referenced.and_then(|(name, _)| {
-            self.app
-                .sources
-                .iter()
-                .find(|source| source.text_of("ref") == name)
-        });
+        let referenced = self.referenced(entry);
         let root = match referenced {
             Some(source) => &super::checkout(job, source)?.root,
             None => self.root,
@@ -235,6 +244,15 @@ impl SourceFiles<'_> {
             })
     }
 
+    /// The source that an entry such as `$values/shop.yaml` starts with.
+    fn referenced(&self, entry: &Value) -> Option<&Value> {
+        let (name, _) = entry.text().strip_prefix('$')?.split_once('/')?;
+        self.app
+            .sources
+            .iter()
+            .find(|source| source.text_of("ref") == name)
+    }
+
     fn missing(&self, job: &Job<'_>, entry: &Value) -> Stop {
         let is_certain = job
             .inputs
@@ -243,6 +261,10 @@ impl SourceFiles<'_> {
             .all(|checkout| checkout.is_certain);
         job.missing_path(entry, &self.app.title(), is_certain)
     }
+}
+
+fn is_pattern(path: &str) -> bool {
+    path.contains(['*', '?', '['])
 }
 
 /// The files that match a pattern: those of a directory, then those of its subdirectories.

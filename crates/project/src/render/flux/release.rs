@@ -48,7 +48,15 @@ pub(in crate::render) fn helm_release(
         ..Release::default()
     };
     let mut install = Install::new(release, metadata.get("name").unwrap_or(metadata).origin);
-    let chart = find_chart(job, spec, &owner, &mut install)?;
+    let chart = find_chart(job, spec, &owner, &mut install);
+    // A missing key is certain even without the chart.
+    if !is_exact && matches!(chart, Err(Stop::Gap(..))) {
+        for reference in spec.items_of("valuesFrom") {
+            let data = job.referenced_data(reference)?;
+            require_key(job, reference, data.as_ref())?;
+        }
+    }
+    let chart = chart?;
     add_values(job, spec, &mut install)?;
     let mut objects = job.install(&chart, install)?;
     // The owner labels are a post-renderer of their own, so every release passes through kustomize.
@@ -207,22 +215,47 @@ fn remove_nested(inline: &mut Value, path: &str) {
     }
 }
 
+fn values_key(reference: &Value) -> &str {
+    reference
+        .non_empty("valuesKey")
+        .map_or("values.yaml", Value::text)
+}
+
+/// Fails if the data that an entry of `valuesFrom` refers to lacks its key.
+fn require_key(job: &Job<'_>, reference: &Value, data: Option<&Value>) -> JobResult<()> {
+    let (kind, name, key) = (
+        reference.text_of("kind"),
+        reference.text_of("name"),
+        values_key(reference),
+    );
+    let Some(data) = data.filter(|data| data.get(key).is_none() && !reference.flag("optional"))
+    else {
+        return Ok(());
+    };
+    // Operators fill in Secrets that are committed empty, but not those that SOPS has encrypted.
+    let is_encrypted = data
+        .entries()
+        .iter()
+        .any(|it| it.value.text().starts_with("ENC["));
+    if !job.settings.is_exact && kind == "Secret" && !is_encrypted {
+        return Ok(());
+    }
+    Err(job.error(
+        reference,
+        format!("{kind} `{name}` has no key `{key}`"),
+        "set `valuesKey` to one of its keys",
+    ))
+}
+
 /// The value that an entry of `valuesFrom` refers to. An unknown single value becomes a placeholder.
 fn referenced_value(job: &mut Job<'_>, reference: &Value) -> JobResult<Option<Value>> {
-    let key = reference
-        .non_empty("valuesKey")
-        .map_or("values.yaml", Value::text);
+    let key = values_key(reference);
     let (kind, name) = (reference.text_of("kind"), reference.text_of("name"));
     let data = job.referenced_data(reference)?;
+    require_key(job, reference, data.as_ref())?;
     match data.as_ref().map(|data| data.get(key)) {
         Some(Some(value)) if job.can_use(reference, value) => Ok(Some(value.clone())),
         Some(None) if reference.flag("optional") => Ok(None),
-        // Operators fill in Secrets that are committed empty.
-        Some(None) if job.settings.is_exact || kind != "Secret" => Err(job.error(
-            reference,
-            format!("{kind} `{name}` has no key `{key}`"),
-            "set `valuesKey` to one of its keys",
-        )),
         _ if job.settings.is_exact => Ok(None),
         _ if reference.get("targetPath").is_some() => {
             Ok(Some(Value::string("${UNKNOWN}", reference.origin)))
