@@ -89,6 +89,12 @@ const OWN: &[(&str, &str)] = &[
         "it combines three rules of the catalogue",
     ),
     ("chart-template-doubtful", "no other linter has it"),
+    ("arguments-not-split", "it comes from a field report"),
+    ("chart-value-malformed", "it comes from a field report"),
+    ("chart-version-invalid", "no other linter has it"),
+    ("embedded-file-invalid", "it comes from a field report"),
+    ("host-name-invalid", "it comes from a field report"),
+    ("secret-template-invalid", "it comes from a field report"),
     ("chart-value-unused", "no other linter has it"),
     (
         "chart-hook-dependency-missing",

@@ -3,6 +3,8 @@
 mod command;
 pub(super) mod rollout;
 
+#[path = "arguments-not-split.rs"]
+pub(super) mod arguments_not_split;
 #[path = "config-change-not-rolled-out.rs"]
 pub(super) mod config_change_not_rolled_out;
 #[path = "exec-probe-expensive.rs"]

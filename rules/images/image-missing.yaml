@@ -6,7 +6,8 @@ class: value
 docs: |
   The API server rejects a pod that has a container without an image. The usual cause is an empty template value.
 
-  The rule skips images that are set by an OpenShift image trigger or by a custom resource's operator.
+  The rule skips images that are set by an OpenShift image trigger or by a custom resource's operator. Argo Rollouts, Knative and
+  OpenKruise do not set any.
 links:
   - https://kubernetes.io/docs/concepts/containers/images/#image-names
 peers:
@@ -57,6 +58,26 @@ examples:
                   # ^^^^ container `empty` has no image
                     image:
                 containers: [{ name: report, image: registry.example/report:1.4.2 }]
+    - path: kustomization.yaml
+      text: |
+        resources: [rollout.yaml]
+        patches:
+          - patch: |
+              apiVersion: argoproj.io/v1alpha1
+              kind: Rollout
+              metadata: { name: api }
+              spec: { template: { spec: { containers: [{ name: api, args: [--live] }] } } }
+              #                                          ^^^^ container `api` has no image
+      files:
+        rollout.yaml: |
+          apiVersion: argoproj.io/v1alpha1
+          kind: Rollout
+          metadata: { name: api }
+          spec:
+            selector: { matchLabels: { app: api } }
+            template:
+              metadata: { labels: { app: api } }
+              spec: { containers: [{ name: api, image: "registry.example/api:1.4.2" }] }
   good:
     - |
       apiVersion: v1

@@ -1,7 +1,9 @@
 //! Invalid image references.
 
+use rustc_hash::FxHashSet;
 use seaworthy_base::value::placeholder;
-use seaworthy_engine::ContainerContext;
+use seaworthy_engine::{ObjectContext, ViolationBuilder};
+use seaworthy_model::{ChartRelease, image_of_values, mappings_within};
 use seaworthy_yaml::Node;
 
 use super::image_missing;
@@ -9,17 +11,85 @@ use super::image_missing;
 /// Go template output for a missing value.
 const NO_VALUE: &str = "<no value>";
 
-pub(crate) fn check(context: &ContainerContext) -> Option<()> {
-    let image = context.node.get("image");
-    let text = image.map(Node::text).unwrap_or_default();
-    let is_filled_in = placeholder::looks_like_placeholder(&text) && !text.contains(NO_VALUE);
-    if text.trim().is_empty() || is_filled_in || image_missing::is_filled_in(context) {
-        return None;
+pub(crate) fn check(context: &ObjectContext) {
+    let object = context.object;
+    if image_missing::has_trigger(object) || object.is_deployment_config() {
+        return;
     }
-    let (image, fault) = image.zip(fault(&text))?;
-    let message = format!("invalid image `{text}`: {fault}");
-    context.report(image, message);
-    Some(())
+    let mut in_pods = FxHashSet::default();
+    for workload in context.workloads_at(context.index) {
+        for container in workload.pod.containers() {
+            let Some(image) = container.image.filter(|it| in_pods.insert(it.id())) else {
+                continue;
+            };
+            // An operator can take a short name for an image that it knows.
+            let is_image =
+                object.is_builtin() || object.is_custom_workload() || has_registry(&image.text());
+            if is_image && let Some(found) = report(context, image, &image.text()) {
+                found.container(container);
+            }
+        }
+    }
+    let root = match ChartRelease::of(object) {
+        Some(release) => release.values,
+        None => object.root.get("spec").filter(|_| !object.is_builtin()),
+    };
+    for mapping in root.into_iter().flat_map(mappings_within) {
+        let mut images = mapping
+            .each_of(["image", "imageName"])
+            .filter(|it| !in_pods.contains(&it.id()));
+        // <https://docs.redhat.com/en/documentation/openshift_container_platform/latest/html/images/managing-image-streams>
+        let found = match mapping
+            .get("name")
+            .filter(|_| mapping.has_text("kind", "DockerImage"))
+        {
+            Some(name) => report(context, name, &name.text()),
+            None => images.find_map(|image| check_field(context, image)),
+        };
+        if let Some(found) = found {
+            found.case("field");
+        }
+    }
+}
+
+/// Checks a field that is called like an image. Only a registry shows that it is one for a container, not for a machine.
+fn check_field<'c>(context: &'c ObjectContext, image: Node) -> Option<ViolationBuilder<'c>> {
+    let Some((_, repository)) = image_of_values(image) else {
+        return report(
+            context,
+            image,
+            &image.as_str().filter(|text| has_registry(text))?,
+        );
+    };
+    let node = image
+        .get("repository")
+        .filter(|_| has_registry(&repository) || repository.starts_with("http"))?;
+    // Charts that have no field for a digest get it as `app@sha256` and a tag, or as the tag `sha256:…`.
+    let tag = image
+        .non_empty("tag")
+        .filter(|tag| !tag.text().trim_start_matches('@').starts_with("sha256:"));
+    match tag {
+        _ if repository.ends_with("@sha256") => None,
+        Some(tag) if fault(&repository).is_none() => {
+            report(context, tag, &format!("{repository}:{}", tag.text()))
+        }
+        _ => report(context, node, &repository),
+    }
+}
+
+/// Whether the text starts with a host and is not a pattern, as policies have them.
+fn has_registry(text: &str) -> bool {
+    let is_host = |host: &str| {
+        host.contains('.') && host.starts_with(|first: char| first.is_ascii_alphanumeric())
+    };
+    text.split_once('/').is_some_and(|(host, _)| is_host(host))
+        && !text.contains(['*', '?', '|', '$', '{', '\\', '%'])
+}
+
+fn report<'c>(context: &'c ObjectContext, node: Node, text: &str) -> Option<ViolationBuilder<'c>> {
+    let is_filled_in = placeholder::looks_like_placeholder(text) && !text.contains(NO_VALUE);
+    let fault = fault(text).filter(|_| !text.trim().is_empty() && !is_filled_in)?;
+    Some(context.report(node, format!("invalid image `{text}`: {fault}")))
 }
 
 /// Explains how the text violates the grammar of `github.com/distribution/reference`.

@@ -9,6 +9,9 @@ docs: |
   any text, but the pod then fails with `InvalidImageName`. The usual cause is an empty template value, as in `app:`,
   `:1.4.2` or `<no value>`.
 
+  Case `field` (warning) checks OpenShift image streams, and `image` in other custom resources and in the values of a release. There,
+  an image is recognized by its registry.
+
   Placeholders that are substituted before deployment are skipped.
 links:
   - https://kubernetes.io/docs/concepts/containers/images/#image-names
@@ -16,7 +19,9 @@ links:
 peers:
   kics: [583053b7-e632-46f0-b989-f81ff8045385]
 
-target: container
+target: object
+cases:
+  field: { severity: warning, help: correct the image reference }
 help: |
   set a complete image reference:
   image: registry.example/app:1.4.2
@@ -77,6 +82,32 @@ examples:
                   - name: report
                     image: https://registry.example/report:1.4.2
                     #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ invalid image `https://registry.example/report:1.4.2`: it has a URL scheme
+    - |
+      apiVersion: image.openshift.io/v1
+      kind: ImageStream
+      metadata: { name: shop }
+      spec:
+        tags:
+          - from: { kind: DockerImage, name: "http://registry.example/shop" }
+          #                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: invalid image `http://registry.example/shop`: it has a URL scheme
+      ---
+      apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: { name: db }
+      spec:
+        imageName: registry.example/db::16
+        #          ^^^^^^^^^^^^^^^^^^^^^^^ warning: invalid image `registry.example/db::16`: it has more than one tag
+      ---
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: { name: shop, namespace: shop }
+      spec:
+        chartRef: { kind: OCIRepository, name: shop }
+        values:
+          image:
+            repository: registry.example/shop:1.4.1
+            tag: 1.4.2
+            #    ^^^^^ warning: invalid image `registry.example/shop:1.4.1:1.4.2`: it has more than one tag
   good:
     - |
       apiVersion: v1
@@ -121,3 +152,20 @@ examples:
             containers:
               - { name: db, image: 'registry.example/db:16.4' }
               - { name: exporter, image: '' }
+    - |
+      apiVersion: example.com/v1
+      kind: Machine
+      metadata: { name: worker }
+      spec:
+        image: https://images.example/Debian.qcow2
+        allowed: { image: "registry.example/*" }
+      ---
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: { name: shop, namespace: shop }
+      spec:
+        chartRef: { kind: OCIRepository, name: shop }
+        values:
+          image: { repository: registry.example/shop@sha256, tag: "0123456789abcdef" }
+          cache:
+            image: { repository: registry.example/cache, tag: "sha256:0123456789abcdef" }

@@ -18,6 +18,8 @@ pub(super) mod certificate_secret_shared;
 pub(super) mod cni_network_policy_unsupported;
 #[path = "exposed-address-collision.rs"]
 pub(super) mod exposed_address_collision;
+#[path = "host-name-invalid.rs"]
+pub(super) mod host_name_invalid;
 #[path = "ingress-annotation-unsafe.rs"]
 pub(super) mod ingress_annotation_unsafe;
 #[path = "ingress-class-missing.rs"]

@@ -19,3 +19,5 @@ pub(super) mod secret_in_config_map;
 pub(super) mod secret_literal_in_env;
 #[path = "secret-manifest-plaintext.rs"]
 pub(super) mod secret_manifest_plaintext;
+#[path = "secret-template-invalid.rs"]
+pub(super) mod secret_template_invalid;

@@ -24,7 +24,7 @@ pub(super) use exec::{CallFrame, Executor, ParsedTemplate};
 pub(super) use functions::{Dialect, Function};
 pub(super) use heap::Heap;
 pub(super) use json::to_serde;
-pub(super) use parse::{SyntaxError, parse};
+pub(super) use parse::{SyntaxError, parse, parse_foreign};
 pub(super) use scope::{ExecError, built_in};
 pub(super) use syntax::{Branch, Operand, OperandBase, Pipeline, Template, TemplateNode};
 pub(super) use text::{SourceRole, TextBuilder, TextSource, TracedText, from_bytes};

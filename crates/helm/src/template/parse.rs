@@ -37,16 +37,26 @@ impl SyntaxError {
 type Parsed<T> = Result<T, SyntaxError>;
 
 pub(crate) fn parse(text: &str) -> Parsed<Template> {
+    parse_with(text, false).map(|(template, _)| template)
+}
+
+/// Parses the template of another program, and also returns the names of its unknown functions.
+pub(crate) fn parse_foreign(text: &str) -> Parsed<(Template, Vec<Span>)> {
+    parse_with(text, true)
+}
+
+fn parse_with(text: &str, is_foreign: bool) -> Parsed<(Template, Vec<Span>)> {
     let mut parser = TemplateParser {
         text,
+        is_foreign,
         at: text.len() - text.trim_start_matches('\u{feff}').len(),
         ..TemplateParser::default()
     };
     match parser.list()? {
-        (body, None) => Ok(Template {
-            body,
-            ..parser.template
-        }),
+        (body, None) => {
+            parser.template.body = body;
+            Ok((parser.template, parser.unknown_functions))
+        }
         (_, Some(end)) => Err(SyntaxError::new(
             end,
             format!("unexpected {{{{{}}}}}", &text[end.range()]),
@@ -64,6 +74,8 @@ struct TemplateParser<'t> {
     variables: Vec<&'t str>,
     nesting: usize,
     loops: usize,
+    is_foreign: bool,
+    unknown_functions: Vec<Span>,
 }
 
 impl<'t> TemplateParser<'t> {
@@ -403,8 +415,14 @@ impl<'t> TemplateParser<'t> {
                 OperandBase::Bool(text == "true")
             }
             TokenKind::Word => {
-                let function = Function::named(text)
-                    .ok_or_else(|| fail(format!("function {text:?} not defined")))?;
+                let mut function = Function::named(text);
+                if function.is_none() && self.is_foreign {
+                    // The template is never run, so any function can take its place.
+                    self.unknown_functions.push(span);
+                    function = Function::named("print");
+                }
+                let function =
+                    function.ok_or_else(|| fail(format!("function {text:?} not defined")))?;
                 self.template
                     .dialect_calls
                     .extend(function.dialect.map(|_| (span, function)));
