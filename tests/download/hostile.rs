@@ -71,6 +71,10 @@ fn a_pull_request_cannot_supply_the_downloads() {
         .seaworthy("download")
         .env("SEAWORTHY_CACHE_DIR", "cache");
     inside.run().exits(2).complains("is in the repository");
+    let beside = machine
+        .seaworthy("check")
+        .env("SEAWORTHY_CACHE_DIR", "../cache");
+    beside.run().says("1 chart is not downloaded");
     if cfg!(unix) {
         machine.add("<downloads>/charts.example/web-1.0.0.tgz", "");
         download(&machine).exits(2).complains("is reserved");

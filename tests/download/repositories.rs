@@ -193,3 +193,21 @@ fn a_link_in_a_repository_does_not_lead_out_of_it() {
         .exits(1)
         .keeps_quiet_about("from-outside");
 }
+
+#[needs_program("git")]
+#[needs_program("curl")]
+#[test]
+fn a_download_cannot_replace_a_file_of_another() {
+    let machine = Machine::new();
+    upstream(&machine, "shop.git", "");
+    let commit = machine.tool("served/shop.git", "git rev-parse HEAD");
+    let namesake = format!("shop@{commit:.12}/base/web.yaml");
+    machine.write(&format!("served/{namesake}"), settings("namesake"));
+    let resources = format!("resources: ['URL/{namesake}', 'URL/shop.git//base']");
+    machine.add("kustomization.yaml", &resources);
+    machine.run("download --plain-http").exits(0);
+    machine
+        .run("render .")
+        .says("name: namesake")
+        .says("kind: Deployment");
+}

@@ -11,7 +11,7 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use seaworthy_base::files::{
     DOWNLOADS, Download, ProjectFiles, ReadError, Remote, RemoteKind, address_of,
 };
-use seaworthy_base::value::path::{is_at_or_below, segments};
+use seaworthy_base::value::path::is_at_or_below;
 use seaworthy_base::value::placeholder::is_placeholder;
 
 use super::gitignore::GIT;
@@ -104,8 +104,13 @@ impl Downloads {
             let advice = format!("set `{}` to a directory outside it", cache::VARIABLE);
             let directory = cache::configured_directory()
                 .ok_or_else(|| format!("there is no home directory; set `{}`", cache::VARIABLE))?;
-            let places: Vec<_> = directory.ancestors().map(resolved).collect();
-            let is_inside = |root: &PathBuf| places.contains(root) && root.join(GIT).exists();
+            // A link in the repository could lead the cache out of it, so each directory on the way counts.
+            let above = directory.ancestors();
+            let count = above.clone().take_while(|it| !it.ends_with("..")).count();
+            let places: Vec<_> = above.take(count + 1).flat_map(Path::canonicalize).collect();
+            let is_inside = |root: &PathBuf| {
+                places.iter().any(|place| place.starts_with(root)) && root.join(GIT).exists()
+            };
             if self.boundaries.iter().any(is_inside) {
                 let directory = shown(&directory);
                 return Err(format!(
@@ -204,7 +209,7 @@ impl DownloadState {
             return failure.map_or(Download::Pending, Download::from);
         };
         let mut path = mount_path(remote, &content.version);
-        if (self.mounts.get(&path)).is_some_and(|other| other.name != content.name) {
+        if self.overlaps(&path, &content.name) {
             path = path.replacen('/', &format!("/{}/", content.name), 1);
         }
         if !self.mounts.contains_key(&path) {
@@ -219,6 +224,16 @@ impl DownloadState {
         let version = content.version;
         Download::Ready { path, version }
     }
+
+    /// Whether other content is at, above or below a path. One download must never replace a file of another.
+    fn overlaps(&self, path: &str, name: &str) -> bool {
+        self.mounts
+            .iter()
+            .any(|(other, mount)| match other == path {
+                true => mount.name != name,
+                false => is_at_or_below(other, path) || is_at_or_below(path, other),
+            })
+    }
 }
 
 /// The path of a download in the project. Reports show it, so it is the same on every machine.
@@ -229,8 +244,10 @@ fn mount_path(remote: &Remote, version: &str) -> String {
         RemoteKind::Repository => format!("{address}@{version:.12}"),
         RemoteKind::File => address,
     };
-    let mut names = segments(&path);
-    names.retain(|name| *name != "..");
+    let names = path
+        .split('/')
+        .filter(|name| !matches!(*name, "" | "." | ".."));
+    let names: Vec<_> = names.collect();
     format!("{DOWNLOADS}/{}", names.join("/"))
 }
 
