@@ -12,7 +12,7 @@ docs: |
   they are written.
 
   The rule skips inputs that need the cluster or the network.
-  These are remote bases, files that Git ignores, and
+  These are remote bases that are not downloaded, files that Git ignores, and
   ConfigMaps or Secrets that are not in the project. `--show coverage` lists those.
 links:
   - https://kubectl.docs.kubernetes.io/references/kustomize/kustomization/

@@ -4,10 +4,10 @@ use std::collections::{HashMap, HashSet};
 use std::path::Path;
 use std::sync::Arc;
 
-use seaworthy_base::files::Download;
+use seaworthy_base::files::{Download, is_download};
 use seaworthy_base::finding::{
-    Concern, Confidence, Delivery, Evidence, FileCoverage, Finding, ObjectName, Report, RuleClass,
-    Severity,
+    Concern, Confidence, Delivery, Evidence, FileCoverage, FilePurpose, Finding, ObjectName,
+    Purpose, Report, RuleClass, Severity,
 };
 use seaworthy_project::source::{GitSnapshot, Project, resolved};
 
@@ -175,6 +175,9 @@ impl BaseResult {
                     object.kind
                 );
             }
+            if matches!(cause, Cause::New) && is_error_of_upgrade(finding, &traces) {
+                finding.facts.purpose = FilePurpose::default();
+            }
             existing.push(match cause {
                 Cause::Existing(_) if is_newly_linked(finding) => None,
                 Cause::Existing(evidence) => Some(Arc::new(evidence)),
@@ -317,6 +320,19 @@ enum Cause {
     New,
     /// The change removes something that an untouched object needs, which is proof.
     Broken,
+}
+
+/// Whether a download gives an error to an object that already existed. Being vendored does not hide that.
+fn is_error_of_upgrade(finding: &Finding, traces: &Traces<'_>) -> bool {
+    let mut places = finding
+        .related
+        .iter()
+        .map(|related| &related.place)
+        .chain([&finding.place]);
+    finding.severity == Severity::Error
+        && finding.facts.purpose.purpose == Purpose::Vendored
+        && places.any(|place| is_download(&place.path))
+        && (finding.object.as_deref()).is_some_and(|object| traces.objects.contains(object))
 }
 
 fn place(finding: &Finding) -> (&str, &str, &str) {

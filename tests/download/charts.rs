@@ -36,6 +36,13 @@ fn a_bump_that_changes_the_selector_fails() {
 
 #[needs_program("helm")]
 #[test]
+fn a_bump_that_brings_an_error_fails() {
+    let ran = bump(&format!("{DEPLOYMENT}      hostPID: true\n"), "{}");
+    ran.exits(1).says("error host-pid");
+}
+
+#[needs_program("helm")]
+#[test]
 fn a_harmless_bump_passes_despite_old_findings() {
     let ran = bump(DEPLOYMENT, "{replicas: 3, obsolete: 1}");
     ran.exits(0).says("existing").complains("downloads: 2 new");
