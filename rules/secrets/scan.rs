@@ -262,6 +262,14 @@ impl NamedValue<'_> {
                 }
                 end
             }
+            // An anchor, and then the value.
+            (None, Some('&')) if rest[up_to(0, &[' ', '\n', ','])..].starts_with(' ') => {
+                let start = self.start + up_to(0, &[' ']) + 1;
+                match text[start..].starts_with('&') {
+                    true => start - self.start,
+                    false => Self { start, ..self }.whole(text).end - self.start,
+                }
+            }
             (None, Some('{')) => up_to(0, &['}']),
             (None, _) => up_to(0, &[' ', '\t', '\n', '"', ',', '}', ']']),
         };
@@ -288,6 +296,7 @@ mod tests {
             "password: otter",
             "password: 'an otter' # note",
             "a: {dbPassword: otter, b: c}",
+            "a: {password: &b 'an otter', next: c}",
             "{\"api_key\":\"a\\\"otter\"}",
             "token: |\n  sea\n  otter\nnext: x",
             "password:\n  otter\nnext: x",

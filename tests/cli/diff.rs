@@ -123,6 +123,9 @@ fn chart_labels_checksums_and_generated_values_are_left_out() {
         .keeps_quiet_about("@@");
     shop.edit("chart/templates/worker.yaml", "--id=", "--key=");
     diff(&shop, &[]).says("-        - --id=(generated)\n+        - --key=(generated)\n");
+    diff(&shop, &["--format", "markdown"])
+        .keeps_quiet_about("helm.sh/chart")
+        .keeps_quiet_about("checksum/");
 }
 
 #[test]
@@ -236,6 +239,17 @@ fn a_generated_config_map_is_compared_with_its_predecessor() {
     diff(&shop, &[])
         .says("   A: \"1\"\n-  B: \"2\"\n+  B: \"3\"\n")
         .keeps_quiet_about("-kind:");
+}
+
+#[test]
+fn a_password_in_a_generated_file_hides_only_its_line() {
+    let generator = "configMapGenerator: [{name: settings, files: [app.yaml]}]\n";
+    let file = "db:\n  password: otter\n  pool: 4\n";
+    let shop = Repository::of(&[("kustomization.yaml", generator), ("app.yaml", file)]);
+    shop.edit("app.yaml", "4", "8");
+    diff(&shop, &[])
+        .says("+      pool: 8")
+        .keeps_quiet_about("otter");
 }
 
 #[test]

@@ -49,11 +49,12 @@ pub(super) fn markdown(changes: &Changes) -> String {
     // A new version of a chart changes a label of every object.
     let all = rows.len();
     rows.retain(|(_, change)| !is_cosmetic(change));
-    if rows.len() < all {
-        text += &format!("{}.\n\n", cosmetic_note(all - rows.len()));
-        if rows.is_empty() {
-            return text;
-        }
+    let note = match all - rows.len() {
+        0 => String::new(),
+        count => format!("{}.\n\n", cosmetic_note(count)),
+    };
+    if rows.is_empty() && !note.is_empty() {
+        return text + &note;
     }
     if rows.is_empty() {
         return text
@@ -86,7 +87,7 @@ pub(super) fn markdown(changes: &Changes) -> String {
         }
         text += &row;
     }
-    text + "\n" + close
+    text + "\n" + close + &note
 }
 
 /// The number of objects for each action, such as "2 changed, 1 created". Cosmetic changes do not count.

@@ -45,6 +45,7 @@ impl SetMarks {
                     generated.push(range);
                 }
                 let parts = parts.filter(|part| is_generated(part.origin));
+                let parts = parts.map(|part| &*part.text);
                 generated.extend(find_parts(&output.text, range, parts).unwrap_or_default());
             }
             merge_overlapping(&mut generated);

@@ -17,7 +17,7 @@ use seaworthy_model::change::{SetChange, SummaryEntry, identity};
 
 use super::mask::STARS;
 pub(super) use marks::SetMarks;
-use print::PrintedObject;
+use print::{PrintedObject, is_chart_noise};
 
 /// What a diff needs in addition to the objects.
 #[derive(Clone, Copy)]
@@ -37,7 +37,10 @@ pub(super) fn with_diffs(
     let sets = [change.old, change.new];
     pair_generated(sets, &mut entries);
     let budget = Budget::with_steps(sets.into_iter().map(printable_bytes).sum());
-    let with_diff = |SummaryEntry { change, indices }| {
+    let with_diff = |SummaryEntry {
+                         mut change,
+                         indices,
+                     }| {
         let print = |side: usize| match indices[side] {
             Some(index) => {
                 PrintedObject::of(&sets[side].objects[index], context.marks[side], &budget)
@@ -50,6 +53,13 @@ pub(super) fn with_diffs(
             (Some(old), Some(new)) => ObjectDiff::Hunks(unified([&old, &new], context.deadline)),
             _ => ObjectDiff::TooLarge,
         };
+        let is_from_chart = |index: usize| {
+            let source = sets[1].objects[index].source;
+            context.marks[1].get(source).is_from_chart
+        };
+        if indices[1].is_some_and(is_from_chart) {
+            change.fields.retain(|field| !is_chart_noise(&field.path));
+        }
         ObjectChange { diff, ..change }
     };
     let changes = entries.into_iter().map(with_diff);

@@ -247,6 +247,13 @@ impl ObjectPrinter<'_> {
     }
 }
 
+/// Whether a path with dots leads to a chart label or a checksum.
+pub(super) fn is_chart_noise(path: &str) -> bool {
+    let key_in = |parent| path.split_once(parent).map(|(_, key)| key);
+    key_in("metadata.labels.").is_some_and(|key| CHART_LABELS.contains(&key))
+        || key_in("metadata.annotations.").is_some_and(|key| is_checksum(key, ""))
+}
+
 /// A string on one line. Quotes inside it are not escaped, because that would hide a password from the search by name.
 fn quoted(text: &str) -> Cow<'_, str> {
     let quote = match style_of(text) {

@@ -3,7 +3,7 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 use seaworthy_base::budget::MAX_COMPARED_EACH;
 use seaworthy_base::finding::{ObjectChange, ObjectDiff};
-use seaworthy_base::span::{Location, Origin, OriginRole, ScalarPart, SourceId, Span};
+use seaworthy_base::span::{Location, Origin, OriginRole, SourceId, Span};
 use seaworthy_model::ObjectSet;
 use seaworthy_rules::{credentials_by_form, credentials_by_name};
 
@@ -84,6 +84,7 @@ fn printed_from(
         };
         let parts = output.origins.parts(id);
         let parts = parts.filter(|part| output.origins.chain(part.origin).any(is_secret));
+        let parts = parts.map(|part| &*part.text);
         found.extend(find_parts(&output.text, range, parts).unwrap_or_else(|| vec![range]));
         // The text of a template is shared by all that a helper prints.
         let origins = output.origins.chain(id);
@@ -91,20 +92,23 @@ fn printed_from(
             origins.filter(|it| !matches!(it.role, OriginRole::Template | OriginRole::Placeholder));
         for from in origins.map(|origin| origin.location) {
             let secret = overlapping(files[from.source.0 as usize], from.span);
-            let written = || text.text_at(text.locate(from));
             if secret.is_empty() {
                 continue;
             }
-            if output.text.get(range.range()) != Some(written()) {
-                found.push(range);
-                break;
+            let written = text.text_at(text.locate(from));
+            let offset = |at: u32| at.clamp(from.span.start, from.span.end) - from.span.start;
+            let inside = secret.iter().map(|span| Span {
+                start: offset(span.start),
+                end: offset(span.end),
+            });
+            if output.text.get(range.range()) == Some(written) {
+                found.extend(inside.map(|span| span.after(range.start)));
+            } else {
+                // A file or a block gets other indentation, and a value can get other quotes or an encoding.
+                let parts = inside.filter_map(|span| written.get(span.range()));
+                let places = find_parts(&output.text, range, parts).filter(|it| !it.is_empty());
+                found.extend(places.unwrap_or_else(|| vec![range]));
             }
-            let moved =
-                |at: u32| range.start + at.clamp(from.span.start, from.span.end) - from.span.start;
-            found.extend(secret.iter().map(|span| Span {
-                start: moved(span.start),
-                end: moved(span.end),
-            }));
         }
     }
     found
@@ -114,10 +118,10 @@ fn printed_from(
 pub(in crate::lint) fn find_parts<'p>(
     text: &str,
     range: Span,
-    parts: impl Iterator<Item = &'p ScalarPart>,
+    parts: impl Iterator<Item = &'p str>,
 ) -> Option<Vec<Span>> {
     let (whole, mut found) = (text.get(range.range())?, Vec::new());
-    let lines = parts.flat_map(|part| part.text.lines());
+    let lines = parts.flat_map(str::lines);
     let lines = lines.map(|line| line.trim_matches([' ', '"', '\'']));
     for (index, line) in lines.filter(|line| !line.is_empty()).enumerate() {
         let mut places = whole.match_indices(line).peekable();
