@@ -52,7 +52,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 impl<'s, 't> ProjectMember<'s, 't> {
-    /// Returns `None` unless the set has exactly one project of that name.
+    /// Returns `None` if the set has no project of that name, or different ones.
     fn of(context: &SetContext<'s, 't>, index: usize) -> Option<Self> {
         let object = &context.set.objects[index];
         let spec =
@@ -67,7 +67,11 @@ impl<'s, 't> ProjectMember<'s, 't> {
             .graph()
             .named((GROUP, "AppProject"), None, &name);
         let (project_index, project) = projects.next()?;
-        projects.next().is_none().then_some(Self {
+        // An Argo CD that manages itself deploys its projects a second time.
+        let settings = |object: &Object<'t>| object.root.get("spec").map(Node::raw);
+        let mut others = projects.take(MAX_COMPARED_EACH);
+        let is_clear = others.all(|(_, other)| settings(other) == settings(project));
+        is_clear.then_some(Self {
             spec,
             project,
             project_index,

@@ -81,6 +81,14 @@ examples:
           destinations: [{server: "*", namespace: shop}]
           #----------- project defined here
         ---
+        # A copy of the project changes nothing.
+        apiVersion: argoproj.io/v1alpha1
+        kind: AppProject
+        metadata: {name: shop, namespace: argocd}
+        spec:
+          sourceRepos: ["*"]
+          destinations: [{server: "*", namespace: shop}]
+        ---
         apiVersion: argoproj.io/v1alpha1
         kind: Application
         metadata: {name: cart, namespace: argocd}

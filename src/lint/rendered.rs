@@ -215,7 +215,6 @@ impl<'p> RenderedProject<'p> {
                 .as_ref()
                 .map_or(&root.files[0], |owner| &owner.file);
             let parent = unit.parent.map(|parent| &parts[parent]);
-
             // An overlay in the middle has no objects of its own, so its findings are those of what includes it.
             let mut requested = rendering
                 .inputs
