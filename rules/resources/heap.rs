@@ -105,7 +105,7 @@ pub(super) fn file_setting<'t>(context: &ContainerContext<'_, 't>) -> Option<Mem
     let files = mounted_files(context)
         .into_iter()
         .filter(|(path, ..)| is_read(path));
-    let settings = files.filter_map(|(_, index, node)| {
+    let mut settings = files.filter_map(|(_, index, node)| {
         let text = node.text();
         let (line, value) = text.lines().rev().find_map(|line| {
             let line = line.split('#').next()?.trim();
@@ -122,7 +122,7 @@ pub(super) fn file_setting<'t>(context: &ContainerContext<'_, 't>) -> Option<Mem
             size,
         })
     });
-    settings.last()
+    settings.next_back()
 }
 
 /// The keys of ConfigMaps that a container mounts: the path of each file, the index of its ConfigMap, and its contents.
