@@ -2,7 +2,7 @@
 
 use seaworthy_base::finding::{ObjectName, Severity};
 use seaworthy_base::value::placeholder;
-use seaworthy_engine::{Anchor, SetContext, ViolationBuilder};
+use seaworthy_engine::{Anchor, ObjectContext, SetContext, ViolationBuilder};
 use seaworthy_model::graph::{MissingReason, ObjectRef};
 use seaworthy_yaml::Node;
 
@@ -89,6 +89,29 @@ pub(crate) fn missing<'c, 't>(
         .severity(Severity::Warning),
     };
     Some(violation.absent(name_of(wanted)))
+}
+
+/// Reports a reference only if it is a typo of a known name. Use it where an operator or a chart can create any object.
+pub(super) fn mistyped<'c>(
+    context: &'c ObjectContext,
+    node: Node,
+    wanted: ObjectRef,
+) -> Option<ViolationBuilder<'c>> {
+    let (index, other) = context.graph().similar_name(wanted)?;
+    let ObjectRef { kind, name, .. } = wanted;
+    let found = context
+        .report(
+            node,
+            format!("{kind} `{name}` does not exist; did you mean `{other}`?"),
+        )
+        .case("near-miss")
+        .absent(name_of(wanted))
+        .label(
+            context.name_of(index),
+            format!("{kind} `{other}` defined here"),
+        )
+        .help(format!("change the name to `{other}`"));
+    Some(found)
 }
 
 /// Reports a reference that did not follow its target, the object at `other`, through a build.

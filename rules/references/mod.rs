@@ -4,7 +4,6 @@ pub(super) mod alternatives;
 pub(super) mod missing;
 mod pod;
 mod unmatched;
-mod values;
 
 #[path = "config-map-ref-not-found.rs"]
 pub(super) mod config_map_ref_not_found;

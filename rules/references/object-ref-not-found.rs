@@ -2,8 +2,8 @@
 
 #[path = "object-ref-not-found/addresses.rs"]
 mod addresses;
-#[path = "object-ref-not-found/generated.rs"]
-mod generated;
+#[path = "object-ref-not-found/values.rs"]
+mod values;
 
 use std::borrow::Cow;
 
@@ -14,7 +14,7 @@ use seaworthy_model::{Object, select_all};
 use seaworthy_yaml::Node;
 
 use super::MAX_TARGETS;
-use super::missing::{missing, name_of};
+use super::missing::{missing, mistyped, name_of};
 
 /// A reference to an object.
 struct ReferenceTarget<'t> {
@@ -46,8 +46,7 @@ pub(crate) fn check(context: &ObjectContext) {
         evaluate(context, &named);
     }
     addresses::check(context);
-    generated::check(context);
-    super::values::check(context);
+    values::check(context);
 }
 
 fn evaluate<'t>(context: &ObjectContext<'_, 't>, named: &ReferenceTarget<'t>) -> Option<()> {
@@ -61,22 +60,7 @@ fn evaluate<'t>(context: &ObjectContext<'_, 't>, named: &ReferenceTarget<'t>) ->
     if named.kind == "StorageClass" && is_given && !context.cluster.complete {
         return None;
     }
-    if context.object.operator_kind.is_some()
-        && let Some((index, other)) = context.graph().similar_name(wanted)
-    {
-        let message = format!(
-            "{} `{name}` does not exist; did you mean `{other}`?",
-            named.kind
-        );
-        context
-            .report(named.node, message)
-            .case("near-miss")
-            .absent(name_of(wanted))
-            .label(
-                context.name_of(index),
-                format!("{} `{other}` defined here", named.kind),
-            )
-            .help(format!("change the name to `{other}`"));
+    if context.object.operator_kind.is_some() && mistyped(context, named.node, wanted).is_some() {
         return Some(());
     }
     let found = missing(context, context.index, named.node, wanted)?;
