@@ -174,7 +174,18 @@ fn check_text(context: &ObjectContext, node: Node, syntax: Syntax, is_values: bo
     // Only for Kubernetes are `on` and `true` the same key.
     let duplicates =
         duplicates.filter(|(first, later)| syntax == Syntax::Yaml && first.text() == later.text());
-    for (first, later) in duplicates.take(MAX_FINDINGS) {
+    // Helm accepts a key twice, so only a lost value matters. A value is the node after its key.
+    let value = |key: Node| tree.node(key.id() + 1);
+    let is_same = |(first, later): &(Node, Node)| {
+        value(*first)
+            .zip(value(*later))
+            .is_some_and(|(one, other)| one.raw() == other.raw())
+    };
+    for (first, later) in duplicates
+        .take(MAX_COMPARED_EACH)
+        .filter(|pair| !is_values || !is_same(pair))
+        .take(MAX_FINDINGS)
+    {
         context
             .report(
                 at(later.span()),

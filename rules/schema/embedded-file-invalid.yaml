@@ -10,7 +10,8 @@ docs: |
     that `valuesFrom` of Flux refers to.
   - `file` (warning): a key ends in `.yaml`, `.yml` or `.json`, but its text is invalid. The rule checks ConfigMaps, `stringData`
     and the values of releases. It also knows the YAML keys of `argocd-cm` and `aws-auth`.
-  - `duplicate-key` (warning): a YAML text has a key twice. Some programs refuse it, and others ignore the first value.
+  - `duplicate-key` (warning): a YAML text has a key twice. Some programs refuse it, and others ignore the first value. In values, a
+    key that repeats the same value is not reported.
 
   Templates, JSON with comments, and errors beside a placeholder such as `${HOST}` are skipped.
 links:
@@ -39,6 +40,14 @@ examples:
                   tag: 1.4.2
                 - name: web
               # ^^^^^^^^^^^ `values` is not valid YAML: did not find expected key
+          - chart: queue
+            helm:
+              values: |
+                server:
+                  replicas: 2
+                # ----------- first defined here
+                  replicas: 3
+                # ^^^^^^^^^^^ warning: `values` has the key `replicas` twice
           - chart: cache
             helm:
               values: |
@@ -130,3 +139,11 @@ examples:
       kind: ConfigMap
       metadata: { name: shop }
       data: { motto: "fresh: every: day" }
+      ---
+      apiVersion: helm.cattle.io/v1
+      kind: HelmChartConfig
+      metadata: { name: shop }
+      spec:
+        valuesContent: |
+          replicas: 2
+          replicas: 2
