@@ -91,6 +91,14 @@ impl Keyed for Configuration {
     const NAME: &'static str = "the configuration";
 
     fn keys() -> Vec<KeyDefinition<Self>> {
+        let mut keys = Self::keys_about_rules();
+        keys.extend(Self::keys_about_project());
+        keys
+    }
+}
+
+impl Configuration {
+    fn keys_about_rules() -> Vec<KeyDefinition<Self>> {
         vec![
             key(
                 "extends",
@@ -137,6 +145,11 @@ impl Keyed for Configuration {
                 "The allowed prefixes of image names. This is the default for the parameter `allowed` of `image-registry-not-allowed`.",
                 |file| &mut file.registries,
             ),
+        ]
+    }
+
+    fn keys_about_project() -> Vec<KeyDefinition<Self>> {
+        vec![
             key(
                 "download-hosts",
                 "The only hosts to [download](downloads.md) from, with `*` as a wildcard. If several files set it, a host must be in each list. Default: all hosts.",
