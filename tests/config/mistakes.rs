@@ -26,7 +26,7 @@ fn an_unknown_key() {
     one(
         "select: [all]\nwéb🚢: 1\n",
         "2:1-5 unknown key `wéb🚢` in the configuration | the keys are `extends`, `profile`, `select`, `ignore`, `enforce`, `rules`, `overrides`, \
-         `custom-rules`, `registries`, `exclude`, `purposes`, `directory-names`, `fail-on`, `fail-on-gaps`, `explore-charts`, `baseline`, `kubernetes`, `clusters`, `environments`, `external` and `roles`",
+         `custom-rules`, `registries`, `download-hosts`, `download-logins`, `exclude`, `purposes`, `directory-names`, `fail-on`, `fail-on-gaps`, `explore-charts`, `baseline`, `kubernetes`, `clusters`, `environments`, `external` and `roles`",
     );
     one(
         "fail_on: error\n",
