@@ -41,18 +41,11 @@ pub(super) fn lint(
     inputs: &[Input],
     trees: &[Tree],
     custom: Arc<CustomKinds>,
-    (rendered, purposes): (&RenderedProject<'_>, &Purposes<'_>),
+    project @ (rendered, purposes): (&RenderedProject<'_>, &Purposes<'_>),
     show: &mut ShowSet<'_>,
 ) -> SetResult {
     if file_set.grouped_by == GroupedBy::RemoteChange {
-        return lint_remote_change(
-            linter,
-            file_set,
-            inputs,
-            trees,
-            custom,
-            (rendered, purposes),
-        );
+        return lint_remote_change(linter, file_set, inputs, trees, custom, project);
     }
     // They outlive the set, which borrows them.
     let (values, views) = (OnceCell::new(), OnceCell::new());
@@ -67,14 +60,8 @@ pub(super) fn lint(
     set.component_views = Some(views.get_or_init(|| ComponentViews::of(&set)));
     let policies = linter.policies_of(inputs, &map);
     let written = as_written(inputs, trees, &[SourceKind::Origin, SourceKind::Consumed]);
-    let builder = FindingBuilder::new(
-        linter,
-        inputs,
-        trees,
-        [&set, &written],
-        &policies,
-        (file_set, purposes),
-    );
+    let sets = [&set, &written];
+    let builder = FindingBuilder::new(linter, inputs, trees, sets, &policies, (file_set, purposes));
     let duplicate = (file_set.grouped_by == GroupedBy::Directory)
         .then(|| Alternatives::find(&set, inputs))
         .flatten();
@@ -115,13 +102,7 @@ pub(super) fn lint(
         .as_ref()
         .map_or_else(Vec::new, |found| found.split(&set));
     let place = |location| builder.place(location);
-    linter.visit_history(
-        file_set,
-        inputs,
-        [&set, &written],
-        &alternatives,
-        (&place, &map),
-    );
+    linter.visit_history(file_set, inputs, sets, &alternatives, (&place, &map));
     match duplicate {
         Some(_) => alternatives.iter().for_each(&mut check_all),
         None => check_all(&set),
