@@ -6,8 +6,6 @@ use seaworthy_model::graph::ObjectRef;
 use seaworthy_model::{ObjectSet, Workload};
 use seaworthy_yaml::Node;
 
-use crate::references::missing::has_hash;
-
 /// Whether a configuration change updates the pod template or triggers a reloader.
 pub(super) fn is_rolled_out(workload: Workload<'_, '_>) -> bool {
     let words = [
@@ -57,5 +55,8 @@ pub(super) fn is_fixed(
     let graph = set.graph();
     let mut named = graph.named(("", kind), namespace, name);
     let is_immutable = named.any(|(_, object)| object.root.is_true("immutable"));
-    is_immutable || has_hash(name) || graph.is_made(wanted) || graph.is_patched()
+    is_immutable
+        || seaworthy_model::without_hash(name).is_some()
+        || graph.is_made(wanted)
+        || graph.is_patched()
 }

@@ -1,9 +1,10 @@
 //! Shared reporting for references to missing objects.
 
-use seaworthy_base::finding::{ObjectName, Severity};
+use seaworthy_base::finding::{Confidence, ObjectName, Severity};
 use seaworthy_base::value::placeholder;
 use seaworthy_engine::{Anchor, ObjectContext, SetContext, ViolationBuilder};
 use seaworthy_model::graph::{MissingReason, ObjectRef};
+use seaworthy_model::without_hash;
 use seaworthy_yaml::Node;
 
 /// Reports the reference at `node` in the object at `index`, unless its target might exist.
@@ -122,12 +123,10 @@ fn renamed<'c, 't>(
     other: usize,
 ) -> ViolationBuilder<'c> {
     let (ObjectRef { kind, name, .. }, target) = (wanted, &context.objects[other]);
-    let is_hashed = has_hash(&target.name);
+    let stem = without_hash(&target.name);
+    let is_hashed = stem.is_some();
     // The hash stays out of the message, which would otherwise change with the data.
-    let built = match target.name.rsplit_once('-') {
-        Some((stem, _)) if is_hashed => format!("{stem}-<hash>"),
-        _ => target.name.to_string(),
-    };
+    let built = stem.map_or_else(|| target.name.to_string(), |stem| format!("{stem}-<hash>"));
     let from = &context.objects[place.0];
     let help = if !is_hashed {
         format!("change the name to `{built}`, or add the field to a `nameReference`")
@@ -142,20 +141,16 @@ fn renamed<'c, 't>(
     context
         .report(place, message)
         .case("near-miss")
-        .likely()
+        // The overlay that deploys a base one day can add the `nameReference`.
+        .confidence(match context.is_undeployed {
+            true => Confidence::Possible,
+            false => Confidence::Likely,
+        })
         .severity(Severity::Warning)
         .label(context.name_of(other), format!("becomes `{built}`"))
         .help(help)
         // Other sets know a generator only by its written name.
         .absent((!is_hashed).then(|| name_of(wanted)))
-}
-
-/// Whether the name has a kustomize hash suffix: ten letters and digits without vowels
-/// (`sigs.k8s.io/kustomize/api/hasher`).
-pub(crate) fn has_hash(name: &str) -> bool {
-    let letters = "bcdfghkmt2456789";
-    let hash = name.rsplit_once('-').map(|(_, hash)| hash);
-    hash.is_some_and(|hash| hash.len() == 10 && hash.chars().all(|c| letters.contains(c)))
 }
 
 /// Reports a reference to a name that only this chart can produce, if the chart does not produce it. Returns whether it did.

@@ -8,6 +8,7 @@ use seaworthy_base::finding::Severity;
 use seaworthy_engine::{Anchor, SetContext};
 use seaworthy_model::change::Deployer;
 use seaworthy_model::graph::{MissingReason, ObjectRef};
+use seaworthy_model::without_hash;
 use seaworthy_yaml::Node;
 
 use super::missing::missing;
@@ -75,7 +76,9 @@ fn unset(context: &SetContext, index: usize, applier: usize) -> Option<()> {
         && owner.root.get("spec")?.get("targetNamespace").is_none()
         && !context.graph().is_patched_at(applier);
     let metadata = object.root.get("metadata").filter(|_| is_refused)?;
-    let message = format!("{object} has no namespace, so Flux cannot apply {owner}");
+    let name = without_hash(&object.name).unwrap_or(&object.name);
+    let kind = &object.kind;
+    let message = format!("{kind} `{name}` has no namespace, so Flux cannot apply {owner}");
     context
         .report((index, Anchor::missing(metadata, "namespace")), message)
         .case("unset")

@@ -137,3 +137,12 @@ fn a_repaired_cluster_that_deploys_itself_has_no_new_findings() {
         .says("not compared:")
         .keeps_quiet_about("apps/web.yaml");
 }
+
+#[test]
+fn the_new_hash_of_a_generated_object_does_not_make_its_findings_new() {
+    let repository = fleet("configMapGenerator: [{name: colors, literals: [MAIN=blue]}]\n");
+    let select = ["--select", "namespace-not-found"];
+    repository.check(&select).exits(1);
+    repository.edit("apps/kustomization.yaml", "blue", "green");
+    repository.check(&[&select[..], &SINCE].concat()).exits(0);
+}

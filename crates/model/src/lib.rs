@@ -41,7 +41,7 @@ pub use gitops::{application_sources, application_spec, git_urls};
 pub use images::{Image, images, images_of_pods};
 pub use inventory::{Inventory, Machines, has_kubespray_variables};
 pub use names::{Address, AddressBook, Hop, HopKind, canonical_host, host_of, service_of_host};
-pub use object::{Object, is_cluster_scoped, is_named_cluster_scoped, objects};
+pub use object::{Object, is_cluster_scoped, is_named_cluster_scoped, objects, without_hash};
 pub use pod_security::{Level, PodSecurityViolation};
 pub use pointer::{mappings_within, pointer_to, push_field, select_all};
 pub use provisioners::{VolumeTrait, encryption_parameter, provisioner_has, source_of};

@@ -75,6 +75,14 @@ pub fn is_named_cluster_scoped(kind: &str) -> bool {
         .is_some_and(|rest| rest.starts_with(char::is_uppercase))
 }
 
+/// Returns the name without the suffix of a kustomize generator, if it has one: ten letters and digits without vowels
+/// (`sigs.k8s.io/kustomize/api/hasher`).
+#[must_use]
+pub fn without_hash(name: &str) -> Option<&str> {
+    let (stem, hash) = name.rsplit_once('-')?;
+    (hash.len() == 10 && hash.chars().all(|c| "bcdfghkmt2456789".contains(c))).then_some(stem)
+}
+
 /// API version and kind.
 type TypeName<'t> = (Cow<'t, str>, Cow<'t, str>);
 

@@ -4,10 +4,11 @@ use seaworthy_base::value::placeholder;
 use seaworthy_engine::ObjectContext;
 use seaworthy_model::ChartRelease;
 use seaworthy_model::graph::ObjectRef;
+use seaworthy_model::without_hash;
 use seaworthy_yaml::{Kind, Node};
 
 use crate::references::MAX_TARGETS;
-use crate::references::missing::{has_hash, missing, mistyped};
+use crate::references::missing::{missing, mistyped};
 
 pub(super) fn check(context: &ObjectContext) -> Option<()> {
     let object = context.object;
@@ -21,7 +22,7 @@ pub(super) fn check(context: &ObjectContext) -> Option<()> {
         let wanted = ObjectRef::new(("", kind), namespace.as_deref(), &name);
         let renamed = context.graph().renamed(context.index, wanted);
         if context.is_rendered(object)
-            && renamed.is_some_and(|index| has_hash(&context.objects[index].name))
+            && renamed.is_some_and(|index| without_hash(&context.objects[index].name).is_some())
         {
             missing(context, context.index, node, wanted);
         } else if parent.get("namespace").is_none()

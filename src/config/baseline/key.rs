@@ -125,7 +125,9 @@ fn object(name: &ObjectName) -> Arc<str> {
     } else {
         format!("{}/", name.namespace)
     };
-    format!("{group}{} {namespace}{}", name.kind, name.name).into()
+    // The hash of a generated ConfigMap or Secret changes with its data.
+    let stem = seaworthy_model::without_hash(&name.name).unwrap_or(&name.name);
+    format!("{group}{} {namespace}{stem}", name.kind).into()
 }
 
 /// Replaces list indexes with `*`, because they change when an item is inserted.
