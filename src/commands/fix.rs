@@ -36,7 +36,9 @@ pub(super) fn compute(
         applicability,
         find_breakage: &|buffers| find_breakage(options, run, buffers),
         is_shown: &|finding| view.writes(finding),
-        protection: &|path, text| protection(&resolved(Path::new(path)), text, &roots),
+        protection: &|path, text| {
+            protection(&resolved(Path::new(path)), text, &roots, !options.diff)
+        },
     };
     fixer.fix(report, check)
 }
@@ -107,14 +109,16 @@ fn roots(paths: &[PathBuf]) -> Vec<PathBuf> {
         .collect()
 }
 
-fn protection(file: &Path, text: &str, roots: &[PathBuf]) -> Option<&'static str> {
+/// Why a file must not be fixed. Its permissions matter only if it is written.
+fn protection(file: &Path, text: &str, roots: &[PathBuf], writes: bool) -> Option<&'static str> {
     let is_internal = file.iter().any(|name| name == ".git");
     if is_internal || !roots.iter().any(|root| file.starts_with(root)) {
         return Some("the file is outside the project");
     }
-    if file
-        .metadata()
-        .is_ok_and(|metadata| metadata.permissions().readonly())
+    if writes
+        && file
+            .metadata()
+            .is_ok_and(|metadata| metadata.permissions().readonly())
     {
         return Some("the file is read-only");
     }
