@@ -52,13 +52,13 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
             } else {
                 "a flag and its value"
             };
-            context
-                .report(
-                    word,
-                    format!("{} gets {what} as one argument", context.container),
-                )
-                .case(case)
-                .likely();
+            let message = format!("{} gets {what} as one argument", context.container);
+            let found = context.report(word, message).case(case);
+            // Some programs only print or pass on such a text.
+            match case {
+                "flags" => found.likely(),
+                _ => found.possible(),
+            };
         }
         is_value = is_flag(&text);
     }

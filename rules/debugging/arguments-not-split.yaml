@@ -38,7 +38,7 @@ examples:
               - --port=8080 --verbose
               # ^^^^^^^^^^^^^^^^^^^^^ container `shop` gets several flags as one argument
               - --log.level debug
-              # ^^^^^^^^^^^^^^^^^ container `shop` gets a flag and its value as one argument
+              # ^^^^^^^^^^^^^^^^^ possible: container `shop` gets a flag and its value as one argument
     - |
       apiVersion: v1
       kind: Pod

@@ -141,6 +141,8 @@ fn a_repaired_cluster_that_deploys_itself_has_no_new_findings() {
 #[test]
 fn the_new_hash_of_a_generated_object_does_not_make_its_findings_new() {
     let repository = fleet("configMapGenerator: [{name: colors, literals: [MAIN=blue]}]\n");
+    repository.edit("clusters/main/sync.yaml", "  targetNamespace: shop\n", "");
+    repository.commit("no namespace");
     let select = ["--select", "namespace-not-found"];
     repository.check(&select).exits(1);
     repository.edit("apps/kustomization.yaml", "blue", "green");

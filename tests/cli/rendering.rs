@@ -260,7 +260,7 @@ fn a_build_reads_nothing_outside_the_repository() {
 fn flux_drops_the_quotes_of_a_variable_from_another_kustomization() {
     let cluster = flux(
         "apps",
-        "postBuild: {substituteFrom: [{kind: ConfigMap, name: settings}]}",
+        "targetNamespace: shop\n  postBuild: {substituteFrom: [{kind: ConfigMap, name: settings}]}",
     ) + &flux("settings", "targetNamespace: flux-system");
     let web = format!("{WEB}          env: [{{name: PORT, value: \"${{PORT}}\"}}]\n");
     let settings = SOUND.replace("currency: EUR", "PORT: '8080'");
@@ -452,8 +452,9 @@ fn one_cluster_can_deploy_a_base_twice() {
 
 #[test]
 fn a_path_in_a_submodule_that_is_not_checked_out_is_a_gap() {
-    let cluster =
-        flux("a", "") + &flux("b", "") + &flux("shared", "").replace("./shared", "./shared/apps");
+    let cluster = flux("a", "targetNamespace: a")
+        + &flux("b", "targetNamespace: b")
+        + &flux("shared", "").replace("./shared", "./shared/apps");
     let disk = folder(&[
         ("cluster/all.yaml", &cluster),
         ("a/a.yaml", SOUND),

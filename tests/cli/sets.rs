@@ -357,7 +357,7 @@ fn gitops_sets_the_namespace() {
     assert_eq!(said("shop"), nothing);
     assert_eq!(
         said("bank"),
-        ["warning: ServiceAccount `robot` is not defined in any checked file"]
+        ["warning: ServiceAccount `robot` is in namespace `shop`, not in `bank`"]
     );
 }
 

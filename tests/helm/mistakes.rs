@@ -72,7 +72,7 @@ fn a_dot_that_can_be_the_root_is_not_reported() {
         ),
     ] {
         let template = format!(
-            "{{{{ if .Values.on }}}}{start}\n{{{{ .Values.tag }}}}{{{{ end }}}}{{{{ end }}}}"
+            "{{{{ if .Values.on }}}}{start}\n# {{{{ .Values.tag }}}}{{{{ end }}}}{{{{ end }}}}"
         );
         assert_eq!(failing_lines(&[(OTHER, &template)]), expected, "{start}");
     }
@@ -205,7 +205,7 @@ fn a_subchart_must_allow_global() {
 #[test]
 fn a_fragment_without_a_kind_is_reported() {
     let select = "--select object-type-missing";
-    let fragment = "{{ if .Values.on }}\nkind: Service\n{{ end }}\nports: [80]\n";
+    let fragment = "{{ if false }}\nkind: Service\n{{ end }}\nports: [80]\n";
     Repository::with(&[(OTHER, fragment)]).finds(select, &["t/templates/a.yaml:4:1: error"]);
     Repository::with(&[("t/templates/pod.yaml", fragment)])
         .finds(select, &["t/templates/pod.yaml:4:1: error"]);
