@@ -106,7 +106,7 @@ impl Downloads {
                 .ok_or_else(|| format!("there is no home directory; set `{}`", cache::VARIABLE))?;
             // A link in the repository could lead the cache out of it, so each directory on the way counts.
             let above = directory.ancestors();
-            let count = above.clone().take_while(|it| !it.ends_with("..")).count();
+            let count = above.take_while(|it| !it.ends_with("..")).count();
             let places: Vec<_> = above.take(count + 1).flat_map(Path::canonicalize).collect();
             let is_inside = |root: &PathBuf| {
                 places.iter().any(|place| place.starts_with(root)) && root.join(GIT).exists()
