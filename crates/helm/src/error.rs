@@ -63,6 +63,10 @@ pub enum ErrorCause {
     ValueUnset,
     /// The schema of a subchart does not allow `global`, which Helm always adds.
     GlobalForbidden,
+    /// A template reads a field of a value that is not set.
+    ParentUnset,
+    /// A template passes a value that is not set to a function.
+    ArgumentUnset,
     /// A template is wrong, whatever the values are.
     Template,
     /// No chart defines the template that is included.
@@ -84,7 +88,10 @@ impl Error {
     #[must_use]
     pub fn may_need_values(&self) -> bool {
         matches!(self.kind, ErrorKind::Execution | ErrorKind::Output)
-            && self.cause == ErrorCause::Other
+            && matches!(
+                self.cause,
+                ErrorCause::Other | ErrorCause::ParentUnset | ErrorCause::ArgumentUnset
+            )
     }
 
     /// The error of an expression that fails whenever it runs.
@@ -238,13 +245,11 @@ impl Error {
                 .collect(),
         };
         let mut places = failure.trace.iter().filter_map(|step| locate(step.source));
-        let mut error = Self::new(
-            failure.kind,
-            plain(failure).unwrap_or_else(|| failure.message.clone()),
-            places.next(),
-        )
-        .because(failure.cause)
-        .with_helm_wording(prefix + &failure.message);
+        let (message, cause) =
+            plain(failure).unwrap_or_else(|| (failure.message.clone(), failure.cause));
+        let mut error = Self::new(failure.kind, message, places.next())
+            .because(cause)
+            .with_helm_wording(prefix + &failure.message);
         let value = locate(failure.value).filter(|_| failure.value.role == SourceRole::Value);
         error
             .related
@@ -257,16 +262,22 @@ impl Error {
     }
 }
 
-/// Plain words for the most common of Go's messages.
-fn plain(failure: &ExecError) -> Option<String> {
+/// Plain words for the most common of Go's messages, and their causes.
+fn plain(failure: &ExecError) -> Option<(String, ErrorCause)> {
     let message = Some(&failure.message).filter(|_| failure.kind == ErrorKind::Execution)?;
     match failure.cause {
         ErrorCause::NotRoot(object) | ErrorCause::RootNotPassed(object) => {
-            return Some(Error::not_root(object));
+            return Some((Error::not_root(object), failure.cause));
         }
-        ErrorCause::UndefinedTemplate => return Some(Error::undefined(message.split('"').nth(1)?)),
+        ErrorCause::UndefinedTemplate => {
+            return Some((Error::undefined(message.split('"').nth(1)?), failure.cause));
+        }
         _ => {}
     }
+    let unless_known = |cause| match failure.cause {
+        ErrorCause::Other => cause,
+        known => known,
+    };
     if let Some(field) = message.strip_prefix("nil pointer evaluating interface {}.") {
         let expression = failure
             .trace
@@ -277,10 +288,9 @@ fn plain(failure: &ExecError) -> Option<String> {
             .replace('>', ".");
         let parent = Some(expression.rsplit_once(&format!(".{field}."))?.0)
             .filter(|parent| !parent.is_empty());
-        return Some(format!(
-            "`{}` is not set, so it has no field `{field}`",
-            parent.unwrap_or(".")
-        ));
+        let parent = parent.unwrap_or(".");
+        let message = format!("`{parent}` is not set, so it has no field `{field}`");
+        return Some((message, unless_known(ErrorCause::ParentUnset)));
     }
     let (_, types) = message.split_once(" value; expected ")?;
     let name = |go_type| match go_type {
@@ -297,9 +307,11 @@ fn plain(failure: &ExecError) -> Option<String> {
     let (expected, found) = types
         .split_once("; got ")
         .unwrap_or((types, "interface {}"));
-    Some(format!(
-        "the function expects {}, but the value is {}",
-        name(expected),
-        name(found)
-    ))
+    let cause = match found {
+        "interface {}" => unless_known(ErrorCause::ArgumentUnset),
+        _ => failure.cause,
+    };
+    let (expected, found) = (name(expected), name(found));
+    let message = format!("the function expects {expected}, but the value is {found}");
+    Some((message, cause))
 }

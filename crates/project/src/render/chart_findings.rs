@@ -186,7 +186,7 @@ pub(super) fn error_problem(
         (ErrorKind::Output, _) => {
             Some("correct the indentation, or pass the value through `quote`".to_owned())
         }
-        (ErrorKind::Execution, _) if message.contains("is not set") => {
+        (_, ErrorCause::ParentUnset | ErrorCause::ArgumentUnset) => {
             Some("define the key in the values, or test it with `with`".to_owned())
         }
         _ => None,

@@ -307,7 +307,7 @@ impl Renderer<'_> {
         let has_unchecked_schema = chart.has_schema() && !rendering.output.gaps.is_empty();
         let meets_null_default = errors
             .iter()
-            .filter(|error| error.message.ends_with("is not set"))
+            .filter(|error| error.cause == ErrorCause::ArgumentUnset)
             .flat_map(|error| &error.place)
             .any(|place| chart.reads_null_default(place));
         let expects_values = variant.expects_values
