@@ -403,7 +403,7 @@ fn defect(
         .collect();
     let node = found.node.and_then(|node| texts[index].tree.node(node));
     if found.missing.is_some() {
-        // Whoever wrote the first key of the mapping has left the field out.
+        // The field is missing in an invented value if that value has the first key of the mapping.
         let start = node.map(|node| node.span().start as usize);
         rests_on.extend(start.map(|start| (index, Span::new(start, start + 1))));
     } else if matches!(rule.file.class, Some(RuleClass::Value | RuleClass::Name)) {
